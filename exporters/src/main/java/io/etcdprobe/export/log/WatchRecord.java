@@ -44,6 +44,10 @@ public final class WatchRecord implements AutoCloseable {
   private final LineSink sink;
   private long fileBytes;
   private double savedBytes = MOST_SAVED_BYTES;
+
+  /** The length of the line that did not fit. No JSON is made until that much is saved up. */
+  private double neededBytes;
+
   private @Nullable Instant lookedAt;
   private @Nullable WatchReport written;
 
@@ -90,13 +94,15 @@ public final class WatchRecord implements AutoCloseable {
         Math.min(
             MOST_SAVED_BYTES,
             savedBytes + seconds * Math.max(1, report.known()) * DAILY_BYTES / DAY_SECONDS);
-    if (!due(report)) {
+    if (savedBytes < neededBytes || !due(report)) {
       return;
     }
     String line = DocumentType.WATCH.line(report);
     if (line.length() > savedBytes) {
+      neededBytes = Math.min(MOST_SAVED_BYTES, line.length());
       return;
     }
+    neededBytes = 0;
     if (fileBytes > FILE_BYTES) {
       begin(file);
     }
