@@ -66,6 +66,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <simpleclient.version>0.16.0</simpleclient.version>
+    <xz.version>1.12</xz.version>
   </properties>
 
   <dependencyManagement>
@@ -143,6 +144,11 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -55,6 +55,11 @@
       <artifactId>aircompressor</artifactId>
     </dependency>
     <dependency>
+      <!-- A sosreport is a tar.xz. -->
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
+    <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>

@@ -1,13 +1,21 @@
 package io.etcdprobe.watch.history;
 
 import io.airlift.compress.zstd.ZstdInputStream;
+import io.etcdprobe.watch.logstore.TarArchive;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.tukaani.xz.MemoryLimitException;
+import org.tukaani.xz.XZInputStream;
 
-/** Unpacks gzip and Zstandard while reading, and gives up on what expands without end. */
+/** Unpacks gzip, Zstandard, xz and zip while reading, and gives up on what expands without end. */
 final class Decompression {
 
   static final int HEAD_BYTES = 1 << 16;
@@ -18,10 +26,20 @@ final class Decompression {
   /** Below this no ratio is too high. */
   private static final long FREE_BYTES = 1L << 30;
 
+  /** What {@code xz -9} needs for unpacking (xz(1)), in KiB. The heap has room for one such. */
+  private static final int XZ_KIB = 65 << 10;
+
+  /** The same of {@code xz -6}, the default. */
+  private static final int NESTED_XZ_KIB = 9 << 10;
+
   private Decompression() {}
 
-  /** The content, whether it is packed or not. Its beginning can be read twice. */
-  static BufferedInputStream of(InputStream raw) throws IOException {
+  /**
+   * The content, whether it is packed or not. Its beginning can be read twice.
+   *
+   * @param nested whether it is in an archive, whose unpacking takes memory too
+   */
+  static BufferedInputStream of(InputStream raw, boolean nested) throws IOException {
     Counted counted = new Counted(raw);
     BufferedInputStream in = new BufferedInputStream(counted, HEAD_BYTES);
     in.mark(4);
@@ -34,7 +52,38 @@ final class Decompression {
     if (magic.length == 4 && magic[0] == 0x28 && magic[1] == (byte) 0xb5 && magic[2] == 0x2f) {
       return new BufferedInputStream(new Bounded(new ZstdInputStream(in), counted), HEAD_BYTES);
     }
+    if (magic.length == 4 && magic[0] == (byte) 0xfd && magic[1] == '7' && magic[2] == 'z') {
+      InputStream xz = new XZInputStream(in, nested ? NESTED_XZ_KIB : XZ_KIB);
+      return new BufferedInputStream(new Bounded(xz, counted), HEAD_BYTES);
+    }
     return in;
+  }
+
+  /**
+   * Reads the files of a zip archive, and leaves the stream open.
+   *
+   * @throws IOException if the stream fails or breaks off; the files before that count
+   */
+  static void unzip(InputStream raw, TarArchive.Taker taker) throws IOException {
+    Counted counted = new Counted(raw);
+    try (ZipInputStream zip = new ZipInputStream(counted, StandardCharsets.ISO_8859_1)) {
+      Bounded content = new Bounded(zip, counted);
+      for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+        if (!file.isDirectory()) {
+          taker.file(file.getName(), content);
+        }
+        content.transferTo(OutputStream.nullOutputStream());
+      }
+    } catch (IllegalArgumentException broken) {
+      throw new IOException("has a damaged file header", broken);
+    }
+  }
+
+  /** Why a stream failed, for people. The decoders give no message at an early end. */
+  static String reason(IOException failed) {
+    return failed instanceof MemoryLimitException
+        ? "needs too much memory; unpack it with xz -d"
+        : Objects.requireNonNullElse(failed.getMessage(), "ends too early");
   }
 
   /** Counts what was read of the packed bytes. */
@@ -45,6 +94,10 @@ final class Decompression {
     Counted(InputStream in) {
       super(in);
     }
+
+    /** The stream is its caller's. */
+    @Override
+    public void close() {}
 
     @Override
     public int read() throws IOException {

@@ -16,8 +16,10 @@ enum FileType {
   /** The answer of a Prometheus to a query of series. */
   QUERY,
   /** A tar archive. */
-  ARCHIVE,
-  /** Packed by something other than gzip and Zstandard. */
+  TAR,
+  /** A zip archive. */
+  ZIP,
+  /** Packed by bzip2, which is not read. */
   PACKED,
   /** What another command of ours wrote, as one object. */
   RESULT;
@@ -42,11 +44,14 @@ enum FileType {
   /** Looks at the beginning and leaves the stream where it was. */
   static FileType of(BufferedInputStream in) throws IOException {
     String text = head(in);
-    if (packed(text)) {
+    if (text.startsWith("PK\3\4")) {
+      return ZIP;
+    }
+    if (text.startsWith("BZh")) {
       return PACKED;
     }
     if (TarArchive.begins(text)) {
-      return ARCHIVE;
+      return TAR;
     }
     if (OURS.matcher(text).lookingAt()) {
       return RESULT;
@@ -61,10 +66,5 @@ enum FileType {
             || text.startsWith("{__name__=\"")
             || text.lines().limit(FIRST_LINES).anyMatch(SAMPLE.asMatchPredicate());
     return metrics ? METRICS : LINES;
-  }
-
-  /** xz, zip and bzip2. */
-  private static boolean packed(String head) {
-    return head.startsWith("\u00fd7zX") || head.startsWith("PK\3\4") || head.startsWith("BZh");
   }
 }

@@ -166,16 +166,21 @@ public final class HistoryReader {
     unread = 0;
   }
 
-  private SourceFacts archive(InputStream in, String name, String path) {
+  private SourceFacts archive(FileType type, InputStream in, String name, String path) {
     if (archives == MOST_ARCHIVES) {
       return SourceFacts.unread(name, "is an archive deep within others; unpack it");
     }
     int before = passed;
     archives++;
     try {
-      TarArchive.read(in, (file, content) -> among(content(content, file, path + '/' + file)));
+      TarArchive.Taker taker = (file, content) -> among(content(content, file, path + '/' + file));
+      if (type == FileType.ZIP) {
+        Decompression.unzip(in, taker);
+      } else {
+        TarArchive.read(in, taker);
+      }
     } catch (IOException cut) {
-      return SourceFacts.unread(name, "breaks off: " + cut.getMessage());
+      return SourceFacts.unread(name, "breaks off: " + Decompression.reason(cut));
     } finally {
       archives--;
     }
@@ -210,16 +215,16 @@ public final class HistoryReader {
     BufferedInputStream in;
     FileType content;
     try {
-      in = Utf16Input.decoded(Decompression.of(raw));
+      in = Utf16Input.decoded(Decompression.of(raw, archives > 0));
       content = FileType.of(in);
     } catch (IOException broken) {
-      return SourceFacts.unread(name, String.valueOf(broken.getMessage()));
+      return SourceFacts.unread(name, Decompression.reason(broken));
     }
     return switch (content) {
       case METRICS -> metrics.pages(in, name, path);
       case QUERY -> metrics.answer(in, name, path);
       case LINES -> log(in, name, path);
-      case ARCHIVE -> archive(in, name, path);
+      case TAR, ZIP -> archive(content, in, name, path);
       case PACKED -> SourceFacts.unread(name, "is packed in a way that is not known; unpack it");
       case RESULT ->
           SourceFacts.unread(name, "is a result of etcd-probe, not the past of a cluster");
@@ -232,7 +237,7 @@ public final class HistoryReader {
       logs.read(in, name, path);
       problem = logs.problem();
     } catch (IOException cut) {
-      problem = "breaks off: " + cut.getMessage();
+      problem = "breaks off: " + Decompression.reason(cut);
     }
     return new SourceFacts(
         name, Kind.LOG, logs.lines(), logs.understood(), problem, logs.client(), logs.error());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record LogName(String key, String label) {
 
   /** What compression adds. */
-  private static final Pattern PACKED = Pattern.compile("\\.(gz|zst)$");
+  private static final Pattern PACKED = Pattern.compile("\\.(gz|zst|xz)$");
 
   /**
    * What rotation adds: a number behind {@code .log}, or a date. A number alone behind a name may

@@ -6,7 +6,9 @@ import io.airlift.compress.zstd.ZstdOutputStream;
 import io.etcdprobe.core.incident.Event;
 import io.etcdprobe.core.incident.EventType;
 import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.MemberCoverage;
 import io.etcdprobe.core.source.SourceFacts;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -19,10 +21,14 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Folders and archives, whose files may have the same names, or be damaged. */
 class FoldersTest {
@@ -67,21 +73,22 @@ class FoldersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"tar", "tar.gz", "tar.zst"})
+  @ValueSource(strings = {"tar", "tar.gz", "tar.zst", "tar.xz"})
   void shouldSayThatAnArchiveBreaksOffInAFileThatIsPassedOver(String type) throws IOException {
     // Zstandard gives nothing away before some megabytes.
     byte[] picture = new byte[type.equals("tar.zst") ? 20_000_000 : 600_000];
     new Random(5).nextBytes(picture);
-    System.arraycopy("PK\3\4".getBytes(StandardCharsets.US_ASCII), 0, picture, 0, 4);
+    System.arraycopy("BZh9".getBytes(StandardCharsets.US_ASCII), 0, picture, 0, 4);
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (OutputStream out =
         switch (type) {
           case "tar.gz" -> new GZIPOutputStream(archive);
           case "tar.zst" -> new ZstdOutputStream(archive);
+          case "tar.xz" -> new XZOutputStream(archive, new LZMA2Options(0));
           default -> archive;
         }) {
       out.write(StoreFormatsTest.entry("m1.log", STALL.getBytes(StandardCharsets.UTF_8)));
-      out.write(StoreFormatsTest.entry("pictures.zip", picture));
+      out.write(StoreFormatsTest.entry("pictures.bz2", picture));
       out.write(new byte[1024]);
     }
     Path file = directory.resolve("bundle." + type);
@@ -113,5 +120,46 @@ class FoldersTest {
                 directory + ": 2 other files",
                 "of which 1 was not read: m2.log.bz2 is packed in a way that is not known; unpack"
                     + " it"));
+  }
+
+  private static byte[] zipOfTwoLogs() throws IOException {
+    ByteArrayOutputStream archive = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(archive)) {
+      zip.putNextEntry(new ZipEntry("logs/"));
+      zip.putNextEntry(new ZipEntry("logs/m1.json"));
+      zip.write(("[" + STALL + "]").getBytes(StandardCharsets.UTF_8));
+      zip.putNextEntry(new ZipEntry("logs/m2.log.xz"));
+      XZOutputStream xz = new XZOutputStream(zip, new LZMA2Options(0));
+      xz.write(STALL.getBytes(StandardCharsets.UTF_8));
+      xz.finish();
+    }
+    return archive.toByteArray();
+  }
+
+  @Test
+  void shouldReadEachFileOfAZipArchive() throws IOException {
+    reader.read(new ByteArrayInputStream(zipOfTwoLogs()), "bundle.zip");
+
+    Explanation explanation = reader.explain("test");
+    assertThat(explanation.members())
+        .extracting(MemberCoverage::member)
+        .containsExactly("bundle.zip/logs/m1.json", "bundle.zip/logs/m2.log");
+    assertThat(explanation.sources()).allMatch(source -> source.problem() == null);
+  }
+
+  @Test
+  void shouldGiveAReasonWhereverAZipArchiveIsDamaged() throws IOException {
+    byte[] whole = zipOfTwoLogs();
+    for (int at = 0; at < whole.length; at++) {
+      reader.read(new ByteArrayInputStream(whole, 0, at), "cut.zip");
+      byte[] damaged = whole.clone();
+      damaged[at] = -1;
+      reader.read(new ByteArrayInputStream(damaged), "damaged.zip");
+    }
+
+    assertThat(reader.explain("test").sources().stream().map(SourceFacts::problem))
+        .filteredOn(problem -> problem != null)
+        .hasSizeGreaterThan(whole.length / 2)
+        .noneMatch(problem -> problem.contains("null"));
   }
 }

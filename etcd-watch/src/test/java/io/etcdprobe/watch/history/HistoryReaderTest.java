@@ -240,10 +240,9 @@ class HistoryReaderTest {
     Path result =
         Files.writeString(
             directory.resolve("disk.json"), "{\n  \"schema\" : \"etcd-probe/disk/v1\"\n}\n");
-    Path zip = directory.resolve("logs.zip");
-    Files.write(zip, new byte[] {'P', 'K', 3, 4, 0, 0});
+    Path packed = Files.writeString(directory.resolve("m1.log.bz2"), "BZh9");
 
-    Explanation explanation = explained(other, result, zip);
+    Explanation explanation = explained(other, result, packed);
 
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
     assertThat(explanation.sources())

@@ -17,7 +17,7 @@ class LibrariesTest {
   @Test
   void shouldLogInToAMemberWithCertificatesAndReadItsPackedLog(@TempDir Path directory)
       throws Exception {
-    Tool.need("etcd", "etcdctl", "openssl", "zstd");
+    Tool.need("etcd", "etcdctl", "openssl", "zstd", "xz");
     Certificates.makeAsKubeadm(directory, "127.0.0.1");
 
     Tool.Result result =
@@ -40,6 +40,8 @@ class LibrariesTest {
             "$2" watch --once --for=20s --endpoints=$url --cacert=ca.crt --user=root --password-file=password || true
             zstd -q member.log
             "$2" explain member.log.zst || true
+            xz -9 member.log
+            "$2" explain member.log.xz || true
             """,
             "sh",
             directory.toString(),
@@ -49,6 +51,7 @@ class LibrariesTest {
 
     assertThat(result.output())
         .contains("Authentication Enabled", "1 member answers", "member.log.zst")
+        .containsPattern("member.log.xz: \\d+ ")
         .doesNotContain("no linearizable-read", "the call failed", "java.lang");
     assertThat(result.status()).as(result.output()).isZero();
   }

@@ -56,7 +56,8 @@ public final class ExplainCommand extends ProbeCommand {
   @Parameters(
       paramLabel = "SOURCE",
       arity = "0..*",
-      description = "files or folders, packed by gzip or Zstandard or not; - for standard input")
+      description =
+          "files, folders, tar or zip archives; also .gz, .zst and .xz; - for standard input")
   private List<String> sources = List.of();
 
   @Option(
