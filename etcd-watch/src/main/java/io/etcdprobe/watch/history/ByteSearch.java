@@ -27,14 +27,13 @@ final class ByteSearch {
 
   /** The position of a byte, or -1. */
   static int find(byte[] bytes, int from, int to, byte wanted) {
-    long pattern = ONES * (wanted & 0xff);
+    long pattern = pattern(wanted);
     int at = from;
     for (; at + Long.BYTES <= to; at += Long.BYTES) {
       long differing = (long) LONG.get(bytes, at) ^ pattern;
       long zero = (differing - ONES) & ~differing & HIGHS;
       if (zero != 0) {
-        // Counts the bytes up to the first that fits, without an intrinsic of the late compiler.
-        return at - 1 + (int) ((((zero - 1) & ONES) * ONES) >>> 56);
+        return at + index(zero);
       }
     }
     for (; at < to; at++) {
@@ -48,16 +47,30 @@ final class ByteSearch {
   /** The position of a text, or -1. Eight bytes after the end can be read. */
   static int find(byte[] bytes, int from, int to, SearchText wanted) {
     int last = to - wanted.length();
-    for (int at = from; at <= last; at++) {
-      at = find(bytes, at, last + 1, wanted.bytes[0]);
-      if (at < 0) {
-        return -1;
-      }
-      if (startsWith(bytes, at, to, wanted)) {
-        return at;
+    int first = wanted.firstIndex;
+    int second = wanted.secondIndex;
+    for (int at = from; at <= last; at += Long.BYTES) {
+      long differing =
+          ((long) LONG.get(bytes, at + first) ^ wanted.firstPattern)
+              | ((long) LONG.get(bytes, at + second) ^ wanted.secondPattern);
+      for (long zero = (differing - ONES) & ~differing & HIGHS; zero != 0; zero &= zero - 1) {
+        int begin = at + index(zero);
+        if (startsWith(bytes, begin, to, wanted)) {
+          return begin;
+        }
       }
     }
     return -1;
+  }
+
+  /** The first byte whose high bit is set. The first JIT has no intrinsic that counts zeros. */
+  private static int index(long highBits) {
+    return (int) ((((highBits - 1) & ONES) * ONES) >>> 56) - 1;
+  }
+
+  /** The same byte eight times. */
+  static long pattern(byte one) {
+    return ONES * (one & 0xff);
   }
 
   /** Whether a text begins here. Eight bytes after the end can be read. */

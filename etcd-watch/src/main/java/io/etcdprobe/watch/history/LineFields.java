@@ -2,7 +2,6 @@ package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.keys.SlowRequest;
 import io.etcdprobe.core.keys.SlowRequestGroup;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +18,7 @@ final class LineFields {
   private static final SearchText CALLER = SearchText.of("\"caller\":\"");
   private static final SearchText ERROR = SearchText.of("\"error\":\"");
   private static final SearchText REQUEST = SearchText.of("\"request\":\"");
+  private static final SearchText RESULT = SearchText.of("\" with result \"");
   private static final SearchText RESPONSE = SearchText.of("\"response\":\"");
 
   private final LineParts shape;
@@ -163,37 +163,25 @@ final class LineFields {
    * @param seconds how long it took
    */
   Optional<SlowRequestGroup> slowRequest(double seconds) {
+    SlowRequest request = new SlowRequest(shape.bytes());
     if (shape.json()) {
-      return SlowRequest.of(unescaped(REQUEST), unescaped(RESPONSE), seconds);
+      read(request, REQUEST);
+      read(request, RESPONSE);
+    } else {
+      int response = find(shape.message(), shape.messageEnd(), RESULT);
+      if (response >= 0) {
+        request.read(shape.message(), response);
+        request.read(response, shape.messageEnd());
+      }
     }
-    String message = ByteSearch.text(shape.bytes(), shape.message(), shape.messageEnd());
-    int response = message.indexOf("\" with result \"");
-    return response < 0
-        ? Optional.empty()
-        : SlowRequest.of(
-            unescaped(message.substring(0, response)), message.substring(response), seconds);
+    return request.group(seconds);
   }
 
-  /** The same as {@link #field}, without the escapes of JSON for quotes and backslashes. */
-  private String unescaped(SearchText begin) {
-    int at = find(shape.messageEnd(), shape.end(), begin);
-    if (at < 0) {
-      return "";
+  private void read(SlowRequest request, SearchText field) {
+    int at = find(shape.messageEnd(), shape.end(), field);
+    if (at >= 0) {
+      request.read(at + field.length(), shape.end());
     }
-    byte[] bytes = shape.bytes();
-    int from = at + begin.length();
-    byte[] text = new byte[Math.min(shape.end() - from, SlowRequest.LONGEST)];
-    int length = 0;
-    for (int i = from; i < shape.end() && length < text.length && bytes[i] != '"'; i++) {
-      boolean escape =
-          bytes[i] == '\\' && i + 1 < shape.end() && (bytes[i + 1] == '"' || bytes[i + 1] == '\\');
-      text[length++] = escape ? bytes[++i] : bytes[i];
-    }
-    return new String(text, 0, length, StandardCharsets.UTF_8);
-  }
-
-  private static String unescaped(String text) {
-    return text.replace("\\\"", "\"").replace("\\\\", "\\");
   }
 
   private static String plain(String text) {

@@ -40,6 +40,12 @@ record LogLine(LogStream writer, long at, long latest, String source, long numbe
 
   /** Adds a request that took so many seconds, with what it read or wrote. */
   void request(EventType type, double seconds, Optional<SlowRequestGroup> request) {
-    writer.add(type, "", this, seconds, Origin.line(source, number), request.stream().toList());
+    writer.add(
+        type,
+        "",
+        this,
+        seconds,
+        Origin.line(source, number),
+        request.isPresent() ? List.of(request.get()) : List.of());
   }
 }

@@ -29,6 +29,9 @@ final class StoredJsonLines {
   private static final SearchText BAR = SearchText.of("| ");
   private static final SearchText PROGRAM = SearchText.of("cd\"");
 
+  /** The first two of the four digits in the escape of an ASCII character. */
+  private static final SearchText ASCII = SearchText.of("00");
+
   private static final byte[] BEGIN = ByteSearch.ascii("{");
   private static final byte[] COMMA = ByteSearch.ascii(",");
 
@@ -193,8 +196,17 @@ final class StoredJsonLines {
       }
       add(line, at, escape);
       byte one = line[escape + 1];
-      own[length++] = one == 'n' || one == 't' ? (byte) ' ' : one;
       at = escape + 2;
+      if (one == 'u'
+          && ByteSearch.startsWith(line, at, end - 2, ASCII)
+          && ByteSearch.digit(line[at + 2])) {
+        // Go writes < and > so, and etcd has them around the parts of a request.
+        one = (byte) (16 * (line[at + 2] - '0') + Character.digit(line[at + 3], 16));
+        at += 4;
+      } else if (one == 'n' || one == 't') {
+        one = ' ';
+      }
+      own[length++] = one;
     }
     return end;
   }

@@ -131,4 +131,25 @@ class SlowReadsTest {
         .singleElement()
         .satisfies(blame -> assertThat(blame.cause()).isEqualTo(Cause.DISK_STALL));
   }
+
+  /** Docker escapes the brackets around the parts of a request. */
+  @Test
+  void shouldReadWritesInDockersJsonAsInTheMembersOwnLines() {
+    String put = "header:<ID:1 > put:<key:\\\"/registry/secrets/a/b&c\\\" value_size:9000 >";
+    StringBuilder own = new StringBuilder();
+    StringBuilder docker = new StringBuilder();
+    for (int second = 0; second < 40; second++) {
+      String line = ZAP.formatted(second, 0, "2s", put, 0, 5).strip();
+      String escaped = line.replace("\\", "\\\\").replace("\"", "\\\"");
+      own.append(line).append('\n');
+      docker.append(
+          "{\"log\":\"%s\"}\n".formatted(escaped.replace("<", "\\u003c").replace("&", "\\u0026")));
+    }
+
+    assertThat(overload(explained(docker.toString())))
+        .isEqualTo(overload(explained(own.toString())))
+        .singleElement()
+        .asString()
+        .endsWith("40 writes of secrets/a/b&c (9 kB on average)");
+  }
 }

@@ -5,6 +5,7 @@ import io.etcdprobe.core.json.Interval;
 import io.etcdprobe.core.keys.SlowRequestGroup;
 import io.etcdprobe.core.keys.SlowRequests;
 import io.etcdprobe.core.source.TimeRange;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,14 +114,12 @@ public record Event(
    * @return one event for each kind, in the order in which the kinds come
    */
   static List<Event> joined(List<Event> events) {
-    Map<List<Object>, Event> kinds = new LinkedHashMap<>();
+    Map<List<Object>, List<Event>> kinds = new LinkedHashMap<>();
     for (Event event : events) {
-      kinds.merge(
-          List.of(event.type, event.member, event.peer(), event.origin.metrics()),
-          event,
-          Event::with);
+      List<Object> kind = List.of(event.type, event.member, event.peer(), event.origin.metrics());
+      kinds.computeIfAbsent(kind, _ -> new ArrayList<>()).add(event);
     }
-    return kinds.values().stream().map(Event::summed).toList();
+    return kinds.values().stream().map(same -> sum(same).summed()).toList();
   }
 
   /** The same with what its requests read or wrote. */
@@ -140,19 +139,38 @@ public record Event(
         type, names.apply(member), named, time, count, durationNanos, origin, requests);
   }
 
-  /** Both as one. The worst has the duration and the origin. */
-  Event with(Event other) {
-    Event worst = other.atLeastSeconds() > atLeastSeconds() || !timed() ? other : this;
-    boolean itsOrigin = worst.timed() || (quote().isEmpty() && !other.quote().isEmpty());
+  /**
+   * Events of one kind as one. The worst has the duration and the origin.
+   *
+   * @param events one or more
+   */
+  static Event sum(List<Event> events) {
+    Event worst = events.getFirst();
+    if (events.size() == 1) {
+      return worst;
+    }
+    Event quoted = worst;
+    long from = Long.MAX_VALUE;
+    long to = Long.MIN_VALUE;
+    long count = 0;
+    SlowRequests.Sum requests = new SlowRequests.Sum();
+    for (Event each : events) {
+      worst = !worst.timed() || each.atLeastSeconds() > worst.atLeastSeconds() ? each : worst;
+      quoted = quoted.quote().isEmpty() && !each.quote().isEmpty() ? each : quoted;
+      from = Math.min(from, each.fromNanos());
+      to = Math.max(to, each.toNanos());
+      count += each.count;
+      requests.add(each.requests);
+    }
     return new Event(
-        type,
-        member,
-        about,
-        time.and(other.time),
-        count + other.count,
+        worst.type,
+        worst.member,
+        worst.about,
+        new TimeRange(from, to),
+        count,
         worst.durationNanos,
-        itsOrigin ? worst.origin : origin,
-        SlowRequests.joined(requests, other.requests));
+        worst.timed() ? worst.origin : quoted.origin,
+        requests.groups());
   }
 
   /** All in words, without the member. */
@@ -182,7 +200,12 @@ public record Event(
 
   /** Whether it is of one of these types. */
   boolean is(EventType... types) {
-    return List.of(types).contains(type);
+    for (EventType each : types) {
+      if (each == type) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether it has a duration. */

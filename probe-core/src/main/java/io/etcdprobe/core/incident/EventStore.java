@@ -1,11 +1,13 @@
 package io.etcdprobe.core.incident;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,26 +31,63 @@ public final class EventStore {
   private static final long FINE_NANOS = 100_000_000;
   private static final long COARSE_NANOS = 1_000_000_000;
 
+  /** So many events wait at most until they are joined. */
+  private static final int BATCH = 1024;
+
   /** Logs and metrics count the same events, so their events are kept apart. */
-  private record Kind(EventType type, String member, @Nullable String about, boolean metrics) {}
+  private record Kind(EventType type, String member, @Nullable String about, boolean metrics) {
+
+    private boolean includes(Event event) {
+      return type == event.type()
+          && member.equals(event.member())
+          && Objects.equals(about, event.about())
+          && metrics == event.origin().metrics();
+    }
+  }
 
   /** The events of one kind. Those that began in the same span of time are one. */
-  private static final class Joined {
+  private final class Joined {
+    private final Kind kind;
 
+    /** The latest events, all of one span. To join them at once is cheaper than one by one. */
+    private List<Event> batch = new ArrayList<>();
+
+    private long batchSpan;
     private long width;
-    private Map<Long, Event> events = new HashMap<>();
+    private Map<Long, Event> events = new LinkedHashMap<>();
     private int size;
 
-    private Joined(long width) {
-      this.width = width;
+    private Joined(Kind kind) {
+      this.kind = kind;
+      this.width = kind.type.frequent() ? COARSE_NANOS : FINE_NANOS;
     }
 
     private void add(Event event) {
-      long slot = Math.floorDiv(event.fromNanos(), width);
-      Event before = events.get(slot);
-      Event joined = before == null ? event : before.with(event);
-      events.put(slot, joined);
-      size += size(joined) - (before == null ? 0 : size(before));
+      long span = Math.floorDiv(event.fromNanos(), width);
+      if (span != batchSpan || batch.size() == BATCH) {
+        flush();
+      }
+      batchSpan = span;
+      batch.add(event);
+    }
+
+    private void flush() {
+      if (batch.isEmpty()) {
+        return;
+      }
+      Event before = events.get(batchSpan);
+      if (before != null) {
+        batch.addFirst(before);
+      }
+      Event joined = Event.sum(batch);
+      batch = new ArrayList<>();
+      events.put(batchSpan, joined);
+      grow(size(joined) - (before == null ? 0 : size(before)));
+    }
+
+    private void grow(int by) {
+      size += by;
+      kept += by;
     }
 
     /** An event needs more memory with what its requests read or wrote. */
@@ -57,46 +96,50 @@ public final class EventStore {
     }
 
     private void widen() {
+      flush();
       int before = size;
       while (size > before / 2 && width < Long.MAX_VALUE / 4) {
         width *= 2;
         Map<Long, Event> finer = events;
-        events = new HashMap<>();
-        size = 0;
+        events = new LinkedHashMap<>();
+        grow(-size);
         finer.values().forEach(this::add);
+        flush();
       }
     }
   }
 
   private final Map<Kind, Joined> kinds = new LinkedHashMap<>();
+
+  /** The kind of the last event of each type. Only these have a batch. */
+  private final Map<EventType, Joined> latest = new EnumMap<>(EventType.class);
+
   private int kept;
   private long dropped;
 
   /** Adds an event. */
   public void add(Event event) {
-    Kind kind = new Kind(event.type(), event.member(), event.about(), event.origin().metrics());
-    Joined joined = kinds.get(kind);
-    if (joined == null) {
-      if (kinds.size() == MAX_KINDS) {
+    Joined joined = latest.get(event.type());
+    if (joined == null || !joined.kind.includes(event)) {
+      Kind kind = new Kind(event.type(), event.member(), event.about(), event.origin().metrics());
+      if (kinds.size() == MAX_KINDS && !kinds.containsKey(kind)) {
         dropped++;
         return;
       }
-      joined = new Joined(event.type().frequent() ? COARSE_NANOS : FINE_NANOS);
-      kinds.put(kind, joined);
+      if (joined != null) {
+        joined.flush();
+      }
+      joined = kinds.computeIfAbsent(kind, Joined::new);
+      latest.put(event.type(), joined);
     }
-    int before = joined.size;
     joined.add(event);
-    kept += joined.size - before;
-    if (kept > MAX_EVENTS) {
-      makeRoom();
-    }
+    makeRoom();
   }
 
   private void makeRoom() {
-    kinds.values().stream()
-        .max(Comparator.comparingInt(joined -> joined.size))
-        .ifPresent(Joined::widen);
-    kept = kinds.values().stream().mapToInt(joined -> joined.size).sum();
+    if (kept > MAX_EVENTS) {
+      Collections.max(kinds.values(), Comparator.comparingInt(joined -> joined.size)).widen();
+    }
   }
 
   /** How many events were not kept because there were too many kinds. */
@@ -114,6 +157,8 @@ public final class EventStore {
 
   /** All events, the earliest first. */
   public List<Event> events() {
+    latest.values().forEach(Joined::flush);
+    makeRoom();
     List<Event> events = new ArrayList<>();
     kinds.values().forEach(joined -> events.addAll(joined.events.values()));
     events.sort(

@@ -25,7 +25,7 @@ final class HeavyPrefixes {
    *
    * @param figures of keys, and of their {@linkplain KeyName#groups groups} with all their keys: 0
    *     or more, in the same order for all
-   * @param notable whether figures deserve an entry
+   * @param notable whether figures deserve an entry; larger ones do if smaller ones do
    * @return the figures of each such key and group, without those of the smaller ones that have an
    *     entry
    */
@@ -33,7 +33,10 @@ final class HeavyPrefixes {
     Map<String, long[]> reported = new HashMap<>();
     Map<String, long[]> found = new LinkedHashMap<>();
     for (Map.Entry<String, long[]> each :
-        figures.entrySet().stream().sorted(Map.Entry.comparingByKey(SMALLEST_FIRST)).toList()) {
+        figures.entrySet().stream()
+            .filter(entry -> notable.test(entry.getValue()))
+            .sorted(Map.Entry.comparingByKey(SMALLEST_FIRST))
+            .toList()) {
       String name = each.getKey();
       long[] all = each.getValue();
       long[] rest = sum(all, reported.getOrDefault(name, new long[all.length]), -1);

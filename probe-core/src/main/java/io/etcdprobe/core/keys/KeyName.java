@@ -51,7 +51,16 @@ public final class KeyName {
 
   /** The name of a key, without control characters and of bounded length. */
   public static String of(byte[] key) {
-    String text = printable(key);
+    return ofPrintable(printable(key));
+  }
+
+  /** The same for a key in a line of a log. */
+  static String of(String key) {
+    boolean plain = key.length() <= LONGEST && OneLine.isPlain(key);
+    return plain ? ofPrintable(key) : of(key.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String ofPrintable(String text) {
     for (String prefix : API_SERVERS) {
       if (text.startsWith(prefix) && text.length() > prefix.length()) {
         return ofObject(text.substring(prefix.length()));
@@ -72,10 +81,14 @@ public final class KeyName {
       }
     }
     // GROUP/RESOURCE/..., as the API server stores custom resources. Only groups have a dot.
-    String[] parts = path.split("/", 3);
-    return parts.length == 3 && parts[0].contains(".")
-        ? parts[1] + "." + parts[0] + "/" + parts[2]
-        : path;
+    int group = path.indexOf('/');
+    int resource = path.lastIndexOf('.', group) < 0 ? -1 : path.indexOf('/', group + 1);
+    return resource < 0
+        ? path
+        : path.substring(group + 1, resource)
+            + "."
+            + path.substring(0, group)
+            + path.substring(resource);
   }
 
   /** The text of a key. If it has bytes that are no text, these are written as in Go: \x00. */

@@ -38,19 +38,6 @@ public record SlowRequestGroup(
     DELETION
   }
 
-  /** Both together, of the same access, keys and user. */
-  SlowRequestGroup plus(SlowRequestGroup other) {
-    return new SlowRequestGroup(
-        access,
-        keys,
-        user,
-        count + other.count,
-        sized + other.sized,
-        found + other.found,
-        bytes + other.bytes,
-        overSecond + other.overSecond);
-  }
-
   /** In words: {@code 62 lists of pods/* (4100 keys, 31 MB on average)}. */
   String text() {
     String number = count == 1 ? access.key() : count + " " + access.key() + "s";

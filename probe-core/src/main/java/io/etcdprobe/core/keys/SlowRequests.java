@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,37 +46,77 @@ public final class SlowRequests {
           .reversed()
           .thenComparing(BY_NAME);
 
-  /** Requests with different kinds are never in one group. */
-  private record Kind(Access access, @Nullable String user) {}
+  /** The requests with the same access and user. Others are never in a group with them. */
+  private record Kind(Access access, @Nullable String user, Map<String, long[]> byKeys) {}
+
+  /** Adds up requests. Use from one thread. */
+  public static final class Sum {
+    private final List<Kind> kinds = new ArrayList<>();
+    private long count;
+    private long bytes;
+
+    /** Adds these. */
+    public void add(List<SlowRequestGroup> requests) {
+      for (int i = 0, size = requests.size(); i < size; i++) {
+        SlowRequestGroup each = requests.get(i);
+        long[] sums = sums(kind(each).byKeys, each.keys());
+        sums[0] += each.count();
+        sums[1] += each.sized();
+        sums[2] += each.found();
+        sums[3] += each.bytes();
+        sums[4] += each.overSecond();
+        count += each.count();
+        bytes += each.bytes();
+      }
+    }
+
+    /** A cluster has few users. */
+    private Kind kind(SlowRequestGroup requests) {
+      for (int i = 0; i < kinds.size(); i++) {
+        Kind kind = kinds.get(i);
+        if (kind.access == requests.access() && Objects.equals(kind.user, requests.user())) {
+          return kind;
+        }
+      }
+      kinds.add(new Kind(requests.access(), requests.user(), new HashMap<>()));
+      return kinds.getLast();
+    }
+
+    /** All requests in a short list, in no order. */
+    public List<SlowRequestGroup> groups() {
+      List<SlowRequestGroup> all = new ArrayList<>();
+      for (Kind kind : kinds) {
+        if (all.size() + kind.byKeys.size() > MOST) {
+          return notable(count, KEPT);
+        }
+        kind.byKeys.forEach((keys, sums) -> all.add(requests(kind, keys, sums)));
+      }
+      return all;
+    }
+
+    /** The smallest groups with this part of so many requests, or of the bytes. */
+    private List<SlowRequestGroup> notable(long requests, double part) {
+      Predicate<long[]> notable =
+          sums -> sums[0] >= part * requests || (bytes > 0 && sums[3] >= part * bytes);
+      List<SlowRequestGroup> groups = new ArrayList<>();
+      for (Kind kind : kinds) {
+        // Lists of single namespaces are no list of all of them.
+        Map<String, long[]> figures =
+            kind.access == Access.LIST
+                ? kind.byKeys
+                : HeavyPrefixes.of(withGroups(kind.byKeys), notable);
+        figures.forEach(
+            (keys, sums) -> {
+              if (notable.test(sums)) {
+                groups.add(requests(kind, keys, sums));
+              }
+            });
+      }
+      return groups;
+    }
+  }
 
   private SlowRequests() {}
-
-  /**
-   * All requests of both lists, in a short list.
-   *
-   * @param some as this method returns it, or with one entry; {@code others} too
-   */
-  public static List<SlowRequestGroup> joined(
-      List<SlowRequestGroup> some, List<SlowRequestGroup> others) {
-    if (some.isEmpty() || others.isEmpty()) {
-      return some.isEmpty() ? others : some;
-    }
-    List<SlowRequestGroup> all = new ArrayList<>(some.size() + others.size());
-    int next = 0;
-    for (SlowRequestGroup each : some) {
-      while (next < others.size() && BY_NAME.compare(others.get(next), each) < 0) {
-        all.add(others.get(next++));
-      }
-      boolean same = next < others.size() && BY_NAME.compare(others.get(next), each) == 0;
-      all.add(same ? each.plus(others.get(next++)) : each);
-    }
-    all.addAll(others.subList(next, others.size()));
-    if (all.size() > MOST) {
-      all = groups(all, all.stream().mapToLong(SlowRequestGroup::count).sum(), KEPT);
-      all.sort(BY_NAME);
-    }
-    return List.copyOf(all);
-  }
 
   /**
    * The groups with a notable part of the requests or bytes, the most bytes first.
@@ -83,7 +124,9 @@ public final class SlowRequests {
    * @param count of all slow requests, also of those whose lines name no key
    */
   public static List<SlowRequestGroup> largest(List<SlowRequestGroup> all, long count) {
-    return groups(all, count, NAMED).stream().sorted(LARGEST_FIRST).toList();
+    Sum sum = new Sum();
+    sum.add(all);
+    return sum.notable(count, NAMED).stream().sorted(LARGEST_FIRST).toList();
   }
 
   /** How many lists took 1 s or more, in groups with answers of 10 MB and more on average. */
@@ -103,42 +146,28 @@ public final class SlowRequests {
         .collect(Collectors.joining(", "));
   }
 
-  private static List<SlowRequestGroup> groups(
-      List<SlowRequestGroup> all, long count, double part) {
-    long bytes = all.stream().mapToLong(SlowRequestGroup::bytes).sum();
-    Predicate<long[]> notable =
-        figures -> figures[0] >= part * count || (bytes > 0 && figures[3] >= part * bytes);
-    List<SlowRequestGroup> groups = new ArrayList<>();
-    all.stream()
-        .collect(Collectors.groupingBy(each -> new Kind(each.access(), each.user())))
-        .forEach(
-            (kind, same) -> {
-              Map<String, long[]> figures = new HashMap<>();
-              for (SlowRequestGroup each : same) {
-                add(figures, each.keys(), each);
-                if (kind.access != Access.LIST) {
-                  KeyName.groups(each.keys()).forEach(group -> add(figures, group, each));
-                }
-              }
-              if (kind.access == Access.LIST) {
-                // Lists of single namespaces are no list of all of them.
-                figures.values().removeIf(notable.negate());
-                figures.forEach((keys, sums) -> groups.add(requests(kind, keys, sums)));
-              } else {
-                HeavyPrefixes.of(figures, notable)
-                    .forEach((keys, sums) -> groups.add(requests(kind, keys, sums)));
-              }
-            });
-    return groups;
+  /** The figures of these keys, and of each group with all its keys. */
+  private static Map<String, long[]> withGroups(Map<String, long[]> byKeys) {
+    Map<String, long[]> figures = HashMap.newHashMap(2 * byKeys.size());
+    byKeys.forEach(
+        (keys, own) -> {
+          add(sums(figures, keys), own);
+          for (String group : KeyName.groups(keys)) {
+            add(sums(figures, group), own);
+          }
+        });
+    return figures;
   }
 
-  private static void add(Map<String, long[]> figures, String keys, SlowRequestGroup requests) {
-    long[] sums = figures.computeIfAbsent(keys, name -> new long[5]);
-    sums[0] += requests.count();
-    sums[1] += requests.sized();
-    sums[2] += requests.found();
-    sums[3] += requests.bytes();
-    sums[4] += requests.overSecond();
+  private static void add(long[] sums, long[] more) {
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] += more[i];
+    }
+  }
+
+  /** The figures of a {@link SlowRequestGroup}, in its order. */
+  private static long[] sums(Map<String, long[]> figures, String keys) {
+    return figures.computeIfAbsent(keys, _ -> new long[5]);
   }
 
   private static SlowRequestGroup requests(Kind kind, String keys, long[] sums) {

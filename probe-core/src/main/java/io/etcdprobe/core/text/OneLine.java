@@ -23,7 +23,7 @@ public final class OneLine {
   }
 
   /** Whether it is printable ASCII without blanks at its ends, as most names are. */
-  private static boolean isPlain(String text) {
+  public static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
         return false;

@@ -2,6 +2,7 @@ package io.etcdprobe.core.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,7 +11,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SlowRequestTest {
 
   private static String text(String request, String response) {
-    return SlowRequest.of(request, response, 1).map(SlowRequestGroup::text).orElse("");
+    byte[] line = (request + response).getBytes(StandardCharsets.UTF_8);
+    SlowRequest read = new SlowRequest(line);
+    read.read(0, request.length());
+    read.read(request.length(), line.length);
+    return read.group(1).map(SlowRequestGroup::text).orElse("");
   }
 
   @ParameterizedTest
@@ -24,6 +29,7 @@ class SlowRequestTest {
           key:"/registry/minions/w1" | range_response_count:1 size:5000 | read of nodes/w1 (5 kB)
           key:"/registry/health" | range_response_count:0 size:6 | read of health (6 B)
           key:"\\000" range_end:"\\000" | | list of all keys from \\000
+          key:"put:<a\\"b\\\\" | | read of put:<a\\"b\\\\
           key:"a" range_end:"m" | | list of a and others
           header:<ID:1 username:"x" auth_revision:1 > txn:<compare:<target:MOD key:"/registry/configmaps/a/b" mod_revision:7 > success:<request_put:<key:"/registry/configmaps/a/b" value_size:300000 >> failure:<>> | size:18 | write of configmaps/a/b (300 kB) by the user x
           header:<ID:1 > put:<key:"etcd-probe/canary" value_size:10 > | size:5 | write of etcd-probe/canary (10 B)
@@ -32,6 +38,8 @@ class SlowRequestTest {
           """)
   void shouldNameTheKeysOfARequest(String request, String response, String text) {
     assertThat(text(request, response == null ? "" : response)).isEqualTo(text);
+    String inJson = request.replace("\\", "\\\\").replace("\"", "\\\"") + "\",\"error\":\"put:<\"}";
+    assertThat(text(inJson, response == null ? "" : response)).isEqualTo(text);
   }
 
   @Test

@@ -27,7 +27,10 @@ class SlowRequestsTest {
   private static List<SlowRequestGroup> joined(List<SlowRequestGroup> lines) {
     List<SlowRequestGroup> all = List.of();
     for (SlowRequestGroup line : lines) {
-      all = SlowRequests.joined(all, List.of(line));
+      SlowRequests.Sum sum = new SlowRequests.Sum();
+      sum.add(all);
+      sum.add(List.of(line));
+      all = sum.groups();
       assertThat(all).hasSizeLessThanOrEqualTo(SlowRequests.MOST);
     }
     return all;
