@@ -35,6 +35,7 @@ final class ForeignLines {
   private static final SearchText ALARM = SearchText.of("alarm:NOSPACE");
   private static final SearchText EXCEEDED = SearchText.of("mvcc: database space exceeded");
   private static final SearchText PANIC = SearchText.of("panic: ");
+  private static final SearchText FATAL = SearchText.of("fatal error: ");
   private static final int LONGEST_QUOTE = 200;
   private static final SearchText KERNEL = SearchText.of(" kernel: ");
   private static final SearchText KERN = SearchText.of("kern: ");
@@ -165,7 +166,7 @@ final class ForeignLines {
     }
     boolean panic = type == EventType.DIED;
     // A panic may name any number, such as a page's.
-    long at = time(line, from, panic ? ByteSearch.find(line, from, to, PANIC) : to);
+    long at = time(line, from, panic ? panic(line, from, to) : to);
     if (panic ? !stream.isMember() : at == LogTimestamp.NONE) {
       return false;
     }
@@ -173,7 +174,7 @@ final class ForeignLines {
     at = at == LogTimestamp.NONE ? stream.latest() : at;
     String quote = "";
     if (panic) {
-      int begin = ByteSearch.find(line, from, to, PANIC);
+      int begin = panic(line, from, to);
       quote = ByteSearch.text(line, begin, Math.min(to, begin + LONGEST_QUOTE));
     } else {
       stream.known();
@@ -189,8 +190,15 @@ final class ForeignLines {
     return id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
   }
 
+  /** Index of a panic, or of a fatal error of Go's runtime; -1 without one. */
+  private static int panic(byte[] line, int from, int to) {
+    return ByteSearch.startsWith(line, from, to, FATAL)
+        ? from
+        : ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), PANIC);
+  }
+
   private static @Nullable EventType type(byte[] line, int from, int to) {
-    int panic = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), PANIC);
+    int panic = panic(line, from, to);
     int etcd = ByteSearch.find(line, from, to, ETCD);
     if ((panic == from || (panic > from && line[panic - 1] == ' '))
         // A client may end by what etcd answers.

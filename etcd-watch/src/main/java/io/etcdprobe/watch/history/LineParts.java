@@ -25,6 +25,10 @@ final class LineParts {
   private static final SearchText OLD_CLIENT = SearchText.of("\"caller\":\"clientv3/");
 
   private static final SearchText BAR = SearchText.of(" | ");
+
+  /** The bar in a table of Markdown. */
+  private static final SearchText ESCAPED_BAR = SearchText.of("\\| ");
+
   private static final SearchText COLON = SearchText.of(": ");
 
   /** A line of raft begins so beside capnslog. */
@@ -98,6 +102,10 @@ final class LineParts {
       }
       // docker compose logs has a bar of its own.
       at = ByteSearch.find(line, at + 1, near, BAR);
+    }
+    at = ByteSearch.find(line, from, near, ESCAPED_BAR);
+    if (at - from >= CAPNSLOG_BYTES && capnslog(from, at - 1)) {
+      return of(from, time);
     }
     at = ByteSearch.find(line, from, near, RAFT);
     if (at >= 0 && raft(at + RAFT.length())) {
@@ -242,8 +250,14 @@ final class LineParts {
     coarse =
         ByteSearch.find(line, time, Math.min(message, time + SECOND_BYTES + 1), (byte) '.') < 0;
     of(from, message);
-    // Go's own log writes the time as well.
-    message += again ? SECOND_BYTES + 1 : 0;
+    if (again) {
+      // Go's own log writes the time as well, and etcd 2 its package behind that.
+      message += SECOND_BYTES + 1;
+      int colon = ByteSearch.find(line, message, end, COLON);
+      if (colon >= 0 && EtcdPackages.contains(ByteSearch.text(line, message, colon))) {
+        message = colon + COLON.length();
+      }
+    }
     return message < end;
   }
 

@@ -27,6 +27,7 @@ final class StoredJsonLines {
   private static final SearchText FIELD = SearchText.of("msg");
 
   private static final SearchText BAR = SearchText.of("| ");
+  private static final SearchText RAFT = SearchText.of("ft20");
   private static final SearchText PROGRAM = SearchText.of("cd\"");
 
   private static final byte[] BEGIN = ByteSearch.ascii("{");
@@ -107,12 +108,13 @@ final class StoredJsonLines {
   }
 
   /**
-   * Whether a record may have a line of etcd: zap's, capnslog's, or one that names etcd. Most of
-   * what is passed over is not worth parsing.
+   * Whether a record may have a line of etcd: zap's, capnslog's, raft's, or one that names etcd.
+   * Most of what is passed over is not worth parsing.
    */
   private static boolean maybe(byte[] line, int from, int to) {
     return ByteSearch.find(line, from, to, FIELD) >= 0
         || ByteSearch.find(line, from, to, BAR) >= 0
+        || ByteSearch.find(line, from, to, RAFT) >= 0
         || ByteSearch.find(line, from, to, PROGRAM) >= 0;
   }
 

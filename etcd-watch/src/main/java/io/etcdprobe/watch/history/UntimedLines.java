@@ -56,10 +56,11 @@ final class UntimedLines {
   /** What journald writes behind the time and the host. */
   private static final Pattern PROGRAM = Pattern.compile("\\S{0,40}etcd\\S{0,20}\\[\\d+]: ");
 
-  /** Flags that no other program has, in the errors of Go's package flag. */
-  private static final Pattern FLAG =
+  /** etcd's flags in the errors of Go's package flag, and its words in a panic. */
+  private static final Pattern OWN_WORDS =
       Pattern.compile(
-          "(for flag|not defined:) -((listen|advertise)-(client|peer)-urls|initial-|enable-v2)");
+          "(for flag|not defined:) -((listen|advertise)-(client|peer)-urls|initial-|enable-v2)"
+              + "|^panic: .*(raft log|backend from snapshot|walpb: )");
 
   private final MessageIndex messages;
 
@@ -88,7 +89,8 @@ final class UntimedLines {
    * @param number its number in the file, from 1 to {@link #MOST}
    */
   private String placed(String line, int number) {
-    String text = line.replaceFirst("^[>\\s`]+", "").strip();
+    // Marks of a quotation, and the line numbers of an editor.
+    String text = line.replaceFirst("^[>\\s`]*(\\d{1,6}\\s)?", "").strip();
     String place = String.format(Locale.ROOT, "%010d.%03d", 1, number);
     if (text.startsWith(ZAP) && !text.contains(TIME)) {
       int level = text.indexOf('"', ZAP.length()) + 1;
@@ -104,7 +106,7 @@ final class UntimedLines {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     KnownMessage known =
         messages.of(Arrays.copyOf(bytes, bytes.length + LineSplitter.SLACK), 0, bytes.length);
-    boolean ofEtcd = known != null && (OF_ETCD.contains(known) || FLAG.matcher(text).find());
+    boolean ofEtcd = known != null && (OF_ETCD.contains(known) || OWN_WORDS.matcher(text).find());
     return ofEtcd ? place + " etcd: " + text : "";
   }
 }

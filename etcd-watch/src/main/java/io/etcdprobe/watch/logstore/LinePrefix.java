@@ -23,7 +23,7 @@ public final class LinePrefix {
                   + " trace mon tue wed thu fri sat sun jan feb mar apr may jun jul aug sep oct nov"
                   + " dec utc gmt cet cest est edt cst cdt pst pdt mst mdt bst ist jst etcd"
                   + " etcd.service k3s rke2 k0s bash sh docker dockerd podman timequality pod pods"
-                  + " kube-system openshift-etcd default")
+                  + " kube-system openshift-etcd default am pm message etcdserver etcdmain")
               .split(" "));
 
   /** The program before its process ID, where it is etcd under another name. */

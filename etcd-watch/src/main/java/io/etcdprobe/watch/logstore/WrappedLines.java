@@ -41,6 +41,12 @@ public final class WrappedLines {
           ".{0,100}\\{\"level\":\".*|\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[ T].*"
               + "|[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:.*");
 
+  /** How lines of Go and of k0s begin. */
+  private static final Pattern OTHER_BEGIN = Pattern.compile("\\s*(panic: |fatal error: |time=\")");
+
+  /** zap's JSON in a {@link LogfmtLine}. */
+  private static final String LOGFMT = " msg=\"{\\\"level\\\"";
+
   private static final Pattern QUOTED = Pattern.compile("^(?:> ?)+");
 
   private final Taker taker;
@@ -49,6 +55,7 @@ public final class WrappedLines {
   private final StringBuilder whole = new StringBuilder();
   private long first;
   private int lastLength;
+  private boolean lastSpace;
   private int depth;
   private boolean text;
   private boolean escaped;
@@ -67,12 +74,13 @@ public final class WrappedLines {
   public static WrappedLines of(String head, Taker taker) {
     List<String> lines = head.lines().map(WrappedLines::unquoted).toList();
     int width = lines.stream().mapToInt(String::length).max().orElse(0);
+    List<String> raw = head.lines().toList();
     long parts = 0;
     long full = 0;
     for (int i = 1; i < lines.size(); i++) {
       if (isPart(lines.get(i), true)) {
         parts++;
-        full += lines.get(i - 1).length() == width ? 1 : 0;
+        full += lines.get(i - 1).length() == width || endsInSpace(raw.get(i - 1), width) ? 1 : 0;
       }
     }
     return new WrappedLines(taker, width, 2 * full > parts);
@@ -80,7 +88,7 @@ public final class WrappedLines {
 
   /** Whether lines are broken in a file, by its beginning. */
   public static boolean begins(String head) {
-    if (!head.contains("\"level\"") && !head.contains(" | ")) {
+    if (!head.contains("\"level\"") && !head.contains(" | ") && !head.contains(LOGFMT)) {
       return false;
     }
     List<String> lines = head.lines().map(WrappedLines::unquoted).toList();
@@ -90,6 +98,7 @@ public final class WrappedLines {
       String line = lines.get(i);
       boolean json = line.contains("{\"level\":\"") || line.strip().equals("{");
       open = json ? !line.stripTrailing().endsWith("}") : open && isPart(line, true);
+      open |= line.contains(LOGFMT) && !line.contains(" component=");
       boolean capnslog = width <= WIDEST && line.contains(" | ") && full(line, width);
       if ((open || capnslog) && isPart(lines.get(i + 1), open)) {
         return true;
@@ -100,11 +109,18 @@ public final class WrappedLines {
 
   private static boolean isPart(String line, boolean amidJson) {
     Pattern begin = amidJson ? BEGIN_AMID_JSON : BEGIN;
-    return !line.isBlank() && !begin.matcher(line).matches();
+    return !line.isBlank()
+        && !begin.matcher(line).matches()
+        && !OTHER_BEGIN.matcher(line).lookingAt();
   }
 
   private static boolean full(String line, int width) {
     return line.length() > width - LONG_WORD;
+  }
+
+  /** Whether a terminal's last column has a space. */
+  private static boolean endsInSpace(String line, int width) {
+    return line.length() == width && line.stripTrailing().length() == width - 1;
   }
 
   private static String unquoted(String line) {
@@ -120,13 +136,14 @@ public final class WrappedLines {
             && whole.length() + part.length() < LONGEST
             && (depth > 0 || (whole.indexOf("{") < 0 && full(lastLength)));
     if (goesOn) {
-      whole.append(terminal ? "" : " ");
+      whole.append(terminal && !lastSpace ? "" : " ");
     } else {
       end();
       first = number;
     }
     whole.append(part);
-    lastLength = part.length();
+    lastSpace = endsInSpace(line, width);
+    lastLength = lastSpace ? width : part.length();
     part.chars().forEach(this::count);
   }
 

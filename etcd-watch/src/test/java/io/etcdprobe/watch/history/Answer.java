@@ -64,6 +64,10 @@ final class Answer {
                 .culprit()
                 .map((Culprit culprit) -> culprit.member() + ": " + culprit.cause().key())
                 .orElse("nobody"));
+    incident
+        .culprit()
+        .map(Culprit::alternative)
+        .ifPresent(cause -> text.append(" or ").append(cause.key()));
     if (outage != null && outage.quorumLost()) {
       text.append(", no quorum without ").append(String.join(" and ", outage.out()));
     }

@@ -14,6 +14,19 @@ class ExcerptsTest {
 
   /** etcd has no other line of a write on which the members did not agree in time. */
   @Test
+  void shouldNotBlameAMemberWhoseLinesOnlyShowThatItGetsNoVotes() {
+    StringBuilder log = new StringBuilder();
+    for (int term = 1; term < 6; term++) {
+      log.append("2026-12-01 06:30:0%d.000000 I | raft: 3ae830665dc1d868 ".formatted(term))
+          .append("[logterm: 1, index: 3] sent MsgVote request to 39d23979d4ab4774 at term ")
+          .append(term)
+          .append('\n');
+    }
+
+    assertThat(Answer.of(log.toString())).isEqualTo("OPEN\nnobody, ask 39d23979");
+  }
+
+  @Test
   void shouldAskForTheLeadersLogIfWritesTimedOut() {
     String stats =
         "{\"level\":\"warn\",\"ts\":\"2026-12-01T06:30:08.1Z\",\"caller\":\"v3rpc/interceptor.go:200\",\"msg\":\"request"
@@ -48,7 +61,7 @@ class ExcerptsTest {
             + " (exceeded the 100ms timeout for %dms)\n";
     String excerpt = late.formatted(1, 214) + late.formatted(4, 61);
 
-    assertThat(Answer.of(excerpt)).isEqualTo("EXPLAINED\nm1.log: disk-stall");
+    assertThat(Answer.of(excerpt)).isEqualTo("EXPLAINED\nm1.log: disk-stall or cpu-starved");
     assertThat(
             Answer.of(
                 "2026-12-01 06:00:00.123456 I | mvcc: finished scheduled compaction at 4711\n"

@@ -35,7 +35,7 @@ class OneMembersLogTest {
           follower-replaced      | EXPLAINED m2 c2b232f5: member-removed
           member-never-started   | EXPLAINED d30b0b6d: not-started
           all-restarted          | EXPLAINED m1: stopped m3: member-down
-          disk-slow              | EXPLAINED m3: disk-stall
+          disk-slow              | EXPLAINED m3: disk-stall or cpu-starved
           """)
   void shouldTellWhoIsMissingAndWhomToAsk(String log, String answer) throws IOException {
     assertThat(Answer.of(List.of(LOGS.resolve(log + ".log"))).replace('\n', ' ')).isEqualTo(answer);

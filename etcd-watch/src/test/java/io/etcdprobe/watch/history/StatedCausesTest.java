@@ -40,7 +40,7 @@ class StatedCausesTest {
           m1.log: open-files     | W | rafthttp: health check for peer 8e9e05c52164694d could not connect: dial tcp 10.0.0.2:2380: socket: too many open files
           8e9e05c5: one-sided-tls | W | rafthttp: health check for peer 8e9e05c52164694d could not connect: http: server gave HTTP response to HTTPS client
           10.0.0.7: one-sided-tls | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: first record does not look like a TLS handshake", ServerName "")
-          m1.log: overload       | I | mvcc: finished scheduled compaction at 4711 (took 21.4s)
+          m1.log: overload or disk-stall | I | mvcc: finished scheduled compaction at 4711 (took 21.4s)
           m1.log: name-lookup    | W | pkg/netutil: failed resolving host m1.etcd:2380 (lookup m1.etcd on 10.0.0.10:53: no such host); retrying in 1s
           m1.log: database-locked | W | etcdserver: another etcd process is using "/data/member/snap/db" and holds the file lock, or loading backend file is taking >10 seconds
           cluster: change-refused | W | etcdserver: not enough started members, rejecting member add {ID:812 RaftAttributes:{PeerURLs:[https://10.0.0.3:2380]}}

@@ -194,8 +194,7 @@ public final class ExplainText {
       page.labelled(
           page.style().faint(when),
           when.length(),
-          LatencyText.of(each.time().nanos())
-              + ", "
+          (each.time().nanos() == 0 ? "" : LatencyText.of(each.time().nanos()) + ", ")
               + IncidentSummary.impact(explanation, each)
               + ": "
               + each.culprit().map(IncidentSummary::culprit).orElse("nobody can be named"),

@@ -54,7 +54,7 @@ final class ErrorPatterns {
               Cause.CONFIGURATION,
               "permission denied|operation not permitted|address already in use"
                   + "|cannot assign requested address|member count is unequal|local name"
-                  + "|unmatched member|already (been )?bootstrapped|data-?dir"
+                  + "|unmatched member|already (been )?bootstrapped|data[- ]?dir"
                   // "discovery failed" begins whatever ends etcd at its start.
                   + "|discovery(?! failed)|flag|initial.cluster|initial-advertise"
                   + "|unsupported arch"));

@@ -129,8 +129,8 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
             .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
       // Those whose votes it did not get. There is no leader to ask.
       others.forEach(other -> concerned.add(other.name()));
-      if (!others.isEmpty()) {
-        concerned.remove(THE_LEADER);
+      if (concerned.remove(THE_LEADER) && others.isEmpty()) {
+        concerned.add("another member");
       }
     }
     concerned.remove("");

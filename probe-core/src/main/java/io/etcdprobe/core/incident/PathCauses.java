@@ -93,7 +93,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
    * @param lost the peers that it did not reach
    */
   private boolean othersMayBeDown(String member, Set<String> lost) {
-    return !lost.isEmpty()
+    boolean neverHadLeader = incident.coverage().size() == 1 && !incident.leaderKnown();
+    return (!lost.isEmpty() || neverHadLeader)
         && incident.onlySource(member)
         && incident.of(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE).isEmpty()
         && !incident.of(member, EventType.CAMPAIGN, EventType.NOT_PUBLISHED).isEmpty();
