@@ -77,7 +77,8 @@ public final class Explanations {
                 List.of(),
                 null,
                 List.of(sync, elected, measured),
-                12)));
+                12,
+                List.of())));
   }
 
   /** There was an election, and nothing tells why. */
@@ -103,7 +104,8 @@ public final class Explanations {
                 List.of("logs of m1: they tell when each thing happened"),
                 null,
                 List.of(elected),
-                0)));
+                0,
+                List.of())));
   }
 
   /** Nothing happened. */
@@ -148,7 +150,8 @@ public final class Explanations {
                 List.of("logs of " + name),
                 null,
                 List.of(trace),
-                0)));
+                0,
+                List.of())));
   }
 
   /** A member was slow twice, and nothing shows whether its disk or its processor was. */
@@ -164,7 +167,8 @@ public final class Explanations {
             List.of(),
             null,
             List.of(),
-            0);
+            0,
+            List.of());
     return explanation(List.of(incident, incident));
   }
 
@@ -195,7 +199,8 @@ public final class Explanations {
                 List.of(),
                 null,
                 List.of(slow),
-                0)));
+                0,
+                List.of())));
   }
 
   /** A disk was slow, and the logs leave out what they would tell of elections. */
@@ -221,7 +226,8 @@ public final class Explanations {
                 List.of(),
                 null,
                 List.of(sync),
-                0)),
+                0,
+                List.of())),
         false);
   }
 

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -275,7 +276,8 @@ public final class HistoryReader {
       }
     }
     MemberDirectory directory = new MemberDirectory(summaries, logs.peers());
-    EventStore named = events.named(key -> logs.member(key, directory::name));
+    UnaryOperator<String> names = key -> logs.member(key, directory::name);
+    EventStore named = events.named(names);
     Set<String> unmeasured = names(scraped, directory, false);
     // Somebody may have saved each metric in a file of its own.
     unmeasured.removeAll(names(scraped, directory, true));
@@ -287,7 +289,11 @@ public final class HistoryReader {
     boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
     List<Incident> incidents =
         new IncidentJudge(timing, excerpt)
-            .judge(named, MemberCoverage.withUnknown(members, named.events()), directory.others());
+                .judge(
+                    named, MemberCoverage.withUnknown(members, named.events()), directory.others())
+                .stream()
+                .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
+                .toList();
     return new Explanation(
         Tool.version(toolVersion),
         sources,

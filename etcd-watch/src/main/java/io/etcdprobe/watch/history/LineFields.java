@@ -13,6 +13,9 @@ final class LineFields {
 
   private static final int LONGEST_QUOTE = 200;
 
+  /** Begins with a rare byte, for a quick search. */
+  private static final SearchText SIZE = SearchText.of("ze\":");
+
   /** Stands in no message. */
   private static final char LAST = '\0';
 
@@ -78,6 +81,23 @@ final class LineFields {
       to++;
     }
     return ByteSearch.text(bytes, from, to);
+  }
+
+  /** The sum of {@code request size} and {@code response size}, in bytes. -1 counts as 0. */
+  long sizes() {
+    byte[] bytes = shape.bytes();
+    int end = shape.end();
+    long sum = 0;
+    for (int at = find(shape.messageEnd(), end, SIZE); at >= 0; at = find(at, end, SIZE)) {
+      at += SIZE.length();
+      long size = 0;
+      while (at < end && (ByteSearch.digit(bytes[at]) || bytes[at] == ' ' || bytes[at] == '"')) {
+        size = bytes[at] < '0' ? size : Math.min(Integer.MAX_VALUE, 10 * size + bytes[at] - '0');
+        at++;
+      }
+      sum += size;
+    }
+    return sum;
   }
 
   /** The word behind the last place of a text in the message; empty if there is none. */

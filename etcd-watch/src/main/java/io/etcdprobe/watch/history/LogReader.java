@@ -3,6 +3,7 @@ package io.etcdprobe.watch.history;
 import io.etcdprobe.core.incident.EventStore;
 import io.etcdprobe.core.incident.PeerNames;
 import io.etcdprobe.core.incident.SourceSummary;
+import io.etcdprobe.core.source.ClientCounter;
 import io.etcdprobe.core.source.ClientLogError;
 import io.etcdprobe.core.source.LoggedError;
 import io.etcdprobe.watch.logstore.CsvExport;
@@ -42,6 +43,7 @@ public final class LogReader {
   private final LogStreams streams;
   private final LineSplitter lines = new LineSplitter();
   private final PeerNames peers = new PeerNames();
+  private final ClientCounter clients = new ClientCounter();
   private final MessageEvents events;
   private final RaftEvents raft;
   private final ForeignLines foreign;
@@ -93,7 +95,7 @@ public final class LogReader {
     this.shape = new LineParts(zone);
     this.words = new LineFields(shape);
     this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
-    this.events = new MessageEvents(shape, peers);
+    this.events = new MessageEvents(shape, peers, clients);
     this.foreign = new ForeignLines(zone, fromNanos, toNanos);
     this.raft = new RaftEvents(shape, peers, fromNanos, toNanos);
   }
@@ -219,6 +221,11 @@ public final class LogReader {
   /** What the members' lines have on each other. */
   public PeerNames peers() {
     return peers;
+  }
+
+  /** The clients of slow requests. */
+  ClientCounter clients() {
+    return clients;
   }
 
   /** Whether the logs would show elections. Those that leave out the level info do not. */

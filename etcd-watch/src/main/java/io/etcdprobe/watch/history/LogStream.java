@@ -111,6 +111,11 @@ final class LogStream {
     writer = next;
   }
 
+  /** Under which key the events of this line stand. */
+  String lineKey() {
+    return writer;
+  }
+
   /** The time of its last line, since the epoch. */
   long latest() {
     return lives.latest();

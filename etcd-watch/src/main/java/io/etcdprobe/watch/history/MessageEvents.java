@@ -2,6 +2,8 @@ package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.incident.EventType;
 import io.etcdprobe.core.incident.PeerNames;
+import io.etcdprobe.core.source.ClientCounter;
+import io.etcdprobe.core.source.ClientRequests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class MessageEvents {
 
   private static final int MOST_MEMBERS = 30;
+  private static final int LONGEST_ADDRESS = 64;
+
+  /** etcd warns from here on (v3rpc/interceptor.go). At level debug it logs every request. */
+  private static final double SLOW_SECONDS = 0.3;
 
   /**
    * Writes on which the members do not agree fail after this time and two election timeouts
@@ -45,15 +51,18 @@ final class MessageEvents {
   private final LineParts shape;
   private final LineFields words;
   private final PeerNames peers;
+  private final ClientCounter clients;
 
   /**
    * @param shape of the line that is read
    * @param peers takes other members' names and addresses
+   * @param clients takes the clients of slow requests
    */
-  MessageEvents(LineParts shape, PeerNames peers) {
+  MessageEvents(LineParts shape, PeerNames peers, ClientCounter clients) {
     this.shape = shape;
     this.words = new LineFields(shape);
     this.peers = peers;
+    this.clients = clients;
   }
 
   /** Takes a line with a known message. */
@@ -114,12 +123,7 @@ final class MessageEvents {
       case NAME_LOOKUP -> line.quoted(EventType.NAME_UNRESOLVED, "", words.error());
       case DATABASE_LOCKED -> addIf(line, EventType.DATABASE_LOCKED, "flocked", ">10 seconds");
       case CHANGE_REFUSED -> line.quoted(EventType.CHANGE_REFUSED, "", words.quote());
-      case REQUEST_STATS -> {
-        double took = words.seconds("time spent", null);
-        if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(words::contains)) {
-          line.took(EventType.SLOW_REQUEST, "", took);
-        }
-      }
+      case REQUEST_STATS -> requestStats(line);
       case CLOCK ->
           line.took(
               EventType.CLOCK_DIFFERENCE,
@@ -202,6 +206,25 @@ final class MessageEvents {
       boolean read = words.contains("read-only ") || words.contains("authenticate:");
       line.request(
           read ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY, took, words.slowRequest(took));
+    }
+  }
+
+  private void requestStats(LogLine line) {
+    double took = words.seconds("time spent", null);
+    if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(words::contains)) {
+      line.took(EventType.SLOW_REQUEST, "", took);
+    }
+    if (took >= SLOW_SECONDS
+        && line.writer().asked(line.at())
+        && (words.contains("/etcdserverpb.KV/") || words.contains("/etcdserverpb.Lease/"))) {
+      String remote = words.word("remote", null);
+      int port = remote.lastIndexOf(':');
+      if (port > 0 && port <= LONGEST_ADDRESS) {
+        long bytes = words.sizes();
+        clients.add(
+            line.at(),
+            new ClientRequests(remote.substring(0, port), line.writer().lineKey(), 1, bytes));
+      }
     }
   }
 

@@ -130,6 +130,9 @@ record ExplainChapter(Explanation result) implements Chapter {
       html.add("<p class='muted'>Surer with <bdi>{}</bdi>.</p>", missing);
     }
     incident.experience().ifPresent(usual -> html.add("<p class='muted'>{}</p>", usual));
+    incident
+        .clients()
+        .forEach(client -> html.add("<p>The client <bdi>{}</bdi>.</p>", client.text()));
     course(html, incident);
     html.add("</div>\n");
   }

@@ -24,6 +24,7 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
     page.heading(
         times.zoned(incident.time()) + ": " + IncidentSummary.impact(explanation, incident));
     incident.culprit().ifPresentOrElse(culprit -> culprit(incident, culprit), () -> open(incident));
+    incident.clients().forEach(client -> page.labelled("client", client.text()));
     List<Event> course = incident.course();
     int left = incident.leftOut();
     page.raw("  " + page.style().faint("course"));

@@ -42,7 +42,8 @@ class ExplainChapterTest {
         model.missing(),
         model.outage(),
         model.course(),
-        model.leftOut());
+        model.leftOut(),
+        List.of());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.etcdprobe.core.incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.json.Derived;
 import io.etcdprobe.core.json.Keyed;
+import io.etcdprobe.core.source.ClientRequests;
 import io.etcdprobe.core.source.TimeRange;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param outage the longest time without a leader in it; null if no log shows one
  * @param course what happened, in order of time; the most telling part if there was too much
  * @param leftOut how many events the course leaves out
+ * @param clients those with a notable part of the slow requests or of their bytes, the most bytes
+ *     first
  */
 @Derived({"culprit", "experience"})
 public record Incident(
@@ -30,7 +33,8 @@ public record Incident(
     List<String> missing,
     @Nullable LeaderOutage outage,
     List<Event> course,
-    int leftOut) {
+    int leftOut,
+    List<ClientRequests> clients) {
 
   /** Who is at least this sure is named as the culprit. */
   public static final double NAMED = 0.5;
@@ -58,6 +62,12 @@ public record Incident(
     suspects = List.copyOf(suspects);
     missing = List.copyOf(missing);
     course = List.copyOf(course);
+    clients = List.copyOf(clients);
+  }
+
+  /** The same with the clients of its slow requests. */
+  public Incident withClients(List<ClientRequests> named) {
+    return new Incident(time, impact, elections, suspects, missing, outage, course, leftOut, named);
   }
 
   /**

@@ -321,7 +321,8 @@ public final class IncidentJudge {
             .of(suspects, outage, course, leader),
         outage,
         shown.stream().map(Event::summed).toList(),
-        course.size() - shown.size());
+        course.size() - shown.size(),
+        List.of());
   }
 
   /** As much of the course as may be shown, in order of time. */
