@@ -18,7 +18,9 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.TimingOptions;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.fleet.FleetReport;
 import io.etcdprobe.core.sidecar.SidecarVerdict;
 import io.etcdprobe.export.log.WatchRecord;
@@ -216,12 +218,26 @@ public final class WatchCommand extends ProbeCommand {
           watch.nameKeys(sources::watchKeys, !once);
         }
         WatchReport last = follow(watch, users, output);
+        if (once) {
+          checkComplete(last);
+        }
         deadline.answer(ExitStatus.of(last.status()));
         output.end(last);
         return ExitStatus.of(last.status());
       }
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  /** A member whose first requests are still under way may hang, so the cluster is not OK yet. */
+  private static void checkComplete(WatchReport report) throws ProbeException {
+    for (MemberReport member : report.members()) {
+      if (report.status() == WatchStatus.OK && !member.reachable() && member.troubles().isEmpty()) {
+        throw new ProbeException(
+            "no verdict: %s has neither answered nor timed out yet; give a longer --for or a shorter --timeout"
+                .formatted(member.name()));
+      }
     }
   }
 
