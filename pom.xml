@@ -35,7 +35,7 @@
     <format.mode>--check</format.mode>
     <format.skip>false</format.skip>
 
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dtest.priority=true</test.jvm>
     <test.classes.log/>
     <!-- In the second tier a module ends when its last class does, so the long ones are not to come last. -->
     <test.order.full>alphabetical</test.order.full>

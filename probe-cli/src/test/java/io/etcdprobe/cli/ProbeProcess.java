@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.testing.Priority;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -90,10 +91,12 @@ public final class ProbeProcess {
     command.addAll(classesLog());
     command.add("io.etcdprobe.cli.Main");
     command.addAll(List.of(arguments));
+    // node-problem-detector gives it five seconds, the start of its JVM included.
+    boolean hurried = command.contains("--format=npd");
     Path out = Files.createTempFile(scratch, "out", "");
     Path err = Files.createTempFile(scratch, "err", "");
     Process process =
-        new ProcessBuilder(command)
+        new ProcessBuilder(hurried ? Priority.raised(command) : command)
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();

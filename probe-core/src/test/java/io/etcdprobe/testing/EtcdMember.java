@@ -70,22 +70,55 @@ public final class EtcdMember implements AutoCloseable {
       int port = ports.get(2 * i);
       String client = scheme + "://127.0.0.1:" + port;
       List<String> command =
-          new ArrayList<>(
-              List.of(
-                  build.etcd().toString(),
-                  "--name=" + name,
-                  "--data-dir=" + directory.resolve(name),
-                  "--listen-client-urls=" + client,
-                  "--advertise-client-urls=" + client,
-                  "--listen-peer-urls=" + peers.get(i),
-                  "--initial-advertise-peer-urls=" + peers.get(i),
-                  "--initial-cluster=" + initial));
+          command(build, name, directory.resolve(name), client, peers.get(i), initial.toString());
       for (String flag : flags) {
         command.add(flag.replace("{port}", Integer.toString(port)));
       }
       members.add(new EtcdMember(build, name, directory, URI.create(client), command));
     }
     return members;
+  }
+
+  /**
+   * The command line of a member. A flag that is added to it overrides the same flag in it.
+   *
+   * @param client the URL for clients
+   * @param peer the URL for the other members
+   * @param cluster all members, as {@code --initial-cluster} takes them
+   */
+  public static List<String> command(
+      EtcdBuild build, String name, Path data, String client, String peer, String cluster) {
+    return new ArrayList<>(
+        List.of(
+            build.etcd().toString(),
+            "--name=" + name,
+            "--data-dir=" + data,
+            "--listen-client-urls=" + client,
+            "--advertise-client-urls=" + client,
+            "--listen-peer-urls=" + peer,
+            "--initial-advertise-peer-urls=" + peer,
+            "--initial-cluster=" + cluster));
+  }
+
+  /**
+   * Adds a member to the cluster of this one and starts it. It does not wait until that serves.
+   *
+   * @param prefix the command that starts it, such as strace; empty for none
+   */
+  public EtcdMember add(String other, boolean learner, List<String> prefix)
+      throws IOException, InterruptedException {
+    List<Integer> ports = FreePorts.some(2);
+    String client = "http://127.0.0.1:" + ports.getFirst();
+    String peer = "http://127.0.0.1:" + ports.getLast();
+    String cluster =
+        ctl("member", "add", other, "--learner=" + learner, "--peer-urls=" + peer)
+            .replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"(.*?)\".*", "$1");
+    List<String> joining = command(build, other, directory.resolve(other), client, peer, cluster);
+    joining.addAll(0, prefix);
+    joining.add("--initial-cluster-state=existing");
+    EtcdMember added = new EtcdMember(build, other, directory, URI.create(client), joining);
+    added.begin();
+    return added;
   }
 
   /** Prepares a cluster of one that logs errors only; see {@link #start}. */
@@ -128,7 +161,7 @@ public final class EtcdMember implements AutoCloseable {
     List<String> gated =
         new ArrayList<>(List.of("sh", "-c", "read -r go && exec \"$@\" </dev/null", "sh"));
     gated.addAll(command);
-    return new ProcessBuilder(gated)
+    return new ProcessBuilder(Priority.raised(gated))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
         .start();

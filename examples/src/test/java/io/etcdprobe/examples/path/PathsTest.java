@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.deploy.Tool;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ class PathsTest {
         running.add(
             stage.submit(
                 () -> {
-                  List<String> complaints = played(play);
+                  List<String> complaints = complaints(play, play(play));
                   if (!complaints.isEmpty()) {
                     wrong.put(play.name, complaints);
                   }
@@ -82,12 +81,6 @@ class PathsTest {
 
     assertThat(plays).hasSizeGreaterThanOrEqualTo(8);
     assertThat(wrong).isEmpty();
-  }
-
-  /** Plays it, a second time if the first time was not as expected: the machine may be busy. */
-  private static List<String> played(Play play) throws Exception {
-    return SecondTry.of(
-        "PathsTest, " + play.name, List::isEmpty, () -> complaints(play, play(play)));
   }
 
   private static JsonNode play(Play play) throws Exception {

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.deploy.Tool;
 import io.etcdprobe.examples.path.PeerPlay.Role;
 import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -100,12 +100,12 @@ class PeersTest {
               continue;
             }
             played++;
-            boolean once = rounds != null;
-            String title = build + ": " + play.name + (once ? " (" + (round + 1) + ")" : "");
+            String title =
+                build + ": " + play.name + (rounds != null ? " (" + (round + 1) + ")" : "");
             running.add(
                 stage.submit(
                     () -> {
-                      Took took = played(build, play, once);
+                      Took took = play(build, play);
                       if (!took.complaints.isEmpty()) {
                         wrong.put(title, took.complaints);
                       }
@@ -134,14 +134,6 @@ class PeersTest {
   private static List<EtcdBuild> builds(boolean all) {
     List<EtcdBuild> builds = EtcdBuild.all().stream().filter(EtcdBuild::exists).toList();
     return all ? builds : builds.subList(builds.size() - 1, builds.size());
-  }
-
-  /** Plays it, a second time if the first time was not as expected: the machine may be busy. */
-  private static Took played(EtcdBuild build, PeerPlay play, boolean once) throws Exception {
-    return SecondTry.of(
-        "PeersTest, " + play.name,
-        took -> once || took.complaints.isEmpty(),
-        () -> play(build, play));
   }
 
   private static Took play(EtcdBuild build, PeerPlay play) throws Exception {
@@ -276,21 +268,23 @@ class PeersTest {
     for (String each : HOSTS) {
       cluster.add("m" + each + "=http://" + address(each) + ":2380");
     }
-    return net.start(
-        host,
-        folder.resolve("etcd-" + host + "-" + state),
+    String peer = "http://" + address(host) + ":2380";
+    List<String> command =
+        EtcdMember.command(
+            build,
+            "m" + host,
+            data.resolve(host + state),
+            client(host),
+            peer,
+            String.join(",", cluster));
+    command.addAll(
         List.of(
-            build.etcd().toString(),
-            "--name=m" + host,
-            "--data-dir=" + data.resolve(host + state),
             "--listen-client-urls=http://0.0.0.0:2379",
-            "--advertise-client-urls=" + client(host),
             "--listen-peer-urls=http://0.0.0.0:2380",
-            "--initial-advertise-peer-urls=http://" + address(host) + ":2380",
-            "--initial-cluster=" + String.join(",", cluster),
             "--initial-cluster-state=" + state,
             // A member that is behind by more than 5,000 entries and this gets a snapshot.
             "--snapshot-count=1000"));
+    return net.start(host, folder.resolve("etcd-" + host + "-" + state), command);
   }
 
   /** Waits until all serve. */

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @FullTier("a real Btrfs")
 class WriteAmplificationTest {
 
-  private static final int ATTEMPTS = 8;
-
   @TempDir Path scratch;
 
   @Test
@@ -28,15 +26,11 @@ class WriteAmplificationTest {
   void shouldShowThatBtrfsWritesManyTimesWhatItMakesDurable() throws Exception {
     try (LoopVolume volume = LoopVolume.createBtrfs(scratch, 1L << 30)) {
       assumeTrue(volume != null, "needs root, a loop device and mkfs.btrfs (btrfs-progs)");
-      Double ratio = null;
-      for (int attempt = 0; attempt < ATTEMPTS && ratio == null; attempt++) {
-        DiskReport report = appends(volume.path());
-        assertThat(report.host().device()).isNotNull();
-        ratio = report.host().writtenPerDurableByte();
-      }
-      assumeTrue(ratio != null, "other processes wrote more than the test in all attempts");
+      DiskReport report = appends(volume.path());
 
-      assertThat(ratio).isBetween(10.0, 200.0);
+      assertThat(report.host().writtenPerDurableByte())
+          .as("%s", report.host())
+          .isBetween(10.0, 200.0);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -19,6 +20,7 @@ import io.etcdprobe.fsync.wal.RecordFile;
 import io.etcdprobe.fsync.workspace.Workspace;
 import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -417,7 +419,10 @@ class DiskProbeTest {
     try (LoopVolume volume = volume();
         DiskProbe probe = start(volume.path())) {
       awaitMore(probe, 2);
-      fill(scratch, 0);
+      // The image grows meanwhile, so the free space is no guide.
+      try (InputStream zeros = Files.newInputStream(Path.of("/dev/zero"))) {
+        assertThatIOException().isThrownBy(() -> Files.copy(zeros, scratch.resolve("filler")));
+      }
 
       DiskProbeReport report = awaitState(probe, ProbeState.FAILED);
       assertThat(report.reason()).startsWith("fdatasync in " + volume.path() + " failed with E");

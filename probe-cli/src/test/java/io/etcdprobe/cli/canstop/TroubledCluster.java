@@ -7,7 +7,6 @@ import io.etcdprobe.core.availability.StopPurpose;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
 import io.etcdprobe.watch.loop.Canary;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +45,6 @@ final class TroubledCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(ANSWER).build();
 
-  private final EtcdBuild build;
   private final Path directory;
   private final EtcdCluster cluster;
   private final List<Process> processes = new ArrayList<>();
@@ -53,10 +52,11 @@ final class TroubledCluster implements AutoCloseable {
   /** The state of each member. */
   private final List<String> present;
 
+  private @Nullable EtcdMember added;
+
   /** Starts the members, all of them {@code ok}. */
   TroubledCluster(EtcdBuild build, Path directory, int size)
       throws IOException, InterruptedException {
-    this.build = build;
     this.directory = directory;
     // The check refuses new members until the others have been connected for five seconds.
     cluster =
@@ -100,7 +100,7 @@ final class TroubledCluster implements AutoCloseable {
         awaitName();
       }
       case "joining" -> add(false, 4_000_000);
-      case "new" -> added(false, "http://127.0.0.1:1");
+      case "new" -> cluster.member(0).ctl("member", "add", "n", "--peer-urls=http://127.0.0.1:1");
       case "full" -> post(cluster.url(0) + "/v3/maintenance/alarm", alarm());
       default -> throw new IllegalArgumentException(state);
     }
@@ -158,41 +158,8 @@ final class TroubledCluster implements AutoCloseable {
 
   /** Adds a member and starts it. */
   private void add(boolean learner, int micros) throws IOException, InterruptedException {
-    List<Integer> ports = FreePorts.some(2);
-    String client = "http://127.0.0.1:" + ports.getFirst();
-    String peer = "http://127.0.0.1:" + ports.getLast();
-    String initial =
-        added(learner, peer)
-            .lines()
-            .filter(line -> line.startsWith("ETCD_INITIAL_CLUSTER="))
-            .findFirst()
-            .orElseThrow()
-            .replaceFirst(".*?=", "")
-            .replace("\"", "");
-    List<String> command = new ArrayList<>(micros == 0 ? List.of() : tracer(micros));
-    command.addAll(
-        List.of(
-            build.etcd().toString(),
-            "--name=n",
-            "--data-dir=" + directory.resolve("n"),
-            "--listen-client-urls=" + client,
-            "--advertise-client-urls=" + client,
-            "--listen-peer-urls=" + peer,
-            "--initial-advertise-peer-urls=" + peer,
-            "--initial-cluster=" + initial,
-            "--initial-cluster-state=existing"));
-    processes.add(
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("n.log").toFile())
-            .start());
-  }
-
-  private String added(boolean learner, String peer) throws IOException, InterruptedException {
-    EtcdMember first = cluster.member(0);
-    return learner
-        ? first.ctl("member", "add", "n", "--learner", "--peer-urls=" + peer)
-        : first.ctl("member", "add", "n", "--peer-urls=" + peer);
+    // With -D the process is the member, and strace ends with it.
+    added = cluster.member(0).add("n", learner, micros == 0 ? List.of() : tracer(micros, "-D"));
   }
 
   private List<URI> endpoints() {
@@ -235,8 +202,7 @@ final class TroubledCluster implements AutoCloseable {
   /** Kills a member as a power cut would. */
   void stop(String name) {
     if (name.equals("n")) {
-      processes.forEach(Process::destroyForcibly);
-      processes.stream().flatMap(Process::descendants).forEach(ProcessHandle::destroyForcibly);
+      Objects.requireNonNull(added).kill();
     } else {
       present.set(index(name), "down");
       cluster.member(index(name)).kill();
@@ -304,6 +270,9 @@ final class TroubledCluster implements AutoCloseable {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();
       process.onExit().join();
+    }
+    if (added != null) {
+      added.close();
     }
     cluster.close();
   }

@@ -9,6 +9,7 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.UsageTest;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,8 +231,15 @@ class FaultsTest {
   void shouldWarnOfMemoryHoweverFastItIs() throws Exception {
     mountTmpfs("size=320m");
     Result result =
-        ProbeProcess.inside(
-            "disk", "--rate=500", "--duration=4s", "--warmup=100ms", directory.toString());
+        ProbeProcess.start(
+                scratch,
+                Priority.raised(List.of()),
+                "disk",
+                "--rate=500",
+                "--duration=4s",
+                "--warmup=100ms",
+                directory.toString())
+            .await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(1);
     assertThat(result.text()).contains("tmpfs is memory: etcd's data would be gone after a reboot");

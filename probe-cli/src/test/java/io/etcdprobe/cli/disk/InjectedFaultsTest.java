@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,18 +183,13 @@ class InjectedFaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldTellNodeProblemDetectorOfADiskThatHangs() throws Exception {
-    // On a busy machine the time may be up before.
     Result result =
-        SecondTry.of(
-            "InjectedFaultsTest",
-            tried -> tried.out().startsWith("CRITICAL"),
-            () ->
-                strace(
-                        "write:delay_enter=7000000:when=60+",
-                        "--format=npd",
-                        "--warmup=0s",
-                        directory.toString())
-                    .await());
+        strace(
+                "write:delay_enter=7000000:when=60+",
+                "--format=npd",
+                "--warmup=0s",
+                directory.toString())
+            .await();
 
     assertThat(result.out()).startsWith("CRITICAL: a write has hung for ").hasLineCount(1);
     assertThat(result.status()).isEqualTo(1);

@@ -12,6 +12,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,13 +43,14 @@ class LikeTest {
 
   @TempDir Path scratch;
 
-  private Path data;
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
   private Path target;
 
   @BeforeEach
   void requireEtcd() throws Exception {
     EtcdBuild.onPath().require();
-    data = Files.createDirectory(scratch.resolve("data"));
     target = Files.createDirectory(scratch.resolve("target"));
   }
 
@@ -194,16 +197,16 @@ class LikeTest {
 
   /** A client that puts one value after the other. */
   private static final class Puts implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 15;
+    private static final long INTERVAL_NANOS = 40_000_000;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final String url;
     private final HttpRequest request;
-    private final long start = System.nanoTime();
+    private final long start;
     private final Thread thread;
     private volatile long answered;
 
-    Puts(String url) {
+    Puts(String url) throws IOException, InterruptedException {
       this.url = url;
       String key = Base64.getEncoder().encodeToString("like".getBytes(StandardCharsets.UTF_8));
       String value = Base64.getEncoder().encodeToString(new byte[VALUE_BYTES]);
@@ -213,6 +216,9 @@ class LikeTest {
                   HttpRequest.BodyPublishers.ofString(
                       "{\"key\":\"" + key + "\",\"value\":\"" + value + "\"}"))
               .build();
+      // The first request loads classes, which would count for the rate.
+      http.send(request, HttpResponse.BodyHandlers.discarding());
+      start = System.nanoTime();
       thread = Thread.ofPlatform().daemon().name("puts").start(this::run);
     }
 
@@ -221,7 +227,7 @@ class LikeTest {
         while (true) {
           http.send(request, HttpResponse.BodyHandlers.discarding());
           count();
-          Thread.sleep(PAUSE_MILLIS);
+          TimeUnit.NANOSECONDS.sleep(start + answered * INTERVAL_NANOS - System.nanoTime());
         }
       } catch (IOException | InterruptedException ended) {
         // the member is gone, or the test is over

@@ -8,6 +8,7 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,10 +29,9 @@ class ExplainTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
-  void shouldNameTheLeaderThatWasPausedFromLogsAndFromTheWatchsRecord(EtcdBuild build)
-      throws Exception {
+  void shouldNameTheLeaderThatWasPausedFromLogsAndFromTheWatchsRecord(
+      EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     build.require();
-    Path data = Files.createDirectory(scratch.resolve("data"));
     Path record = scratch.resolve("record.jsonl");
     String leader;
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {

@@ -9,6 +9,7 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -380,8 +381,8 @@ class SidecarTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
-  void shouldSeeTheMemberGoAndComeBack(EtcdBuild build) throws Exception {
-    Path data = Files.createDirectory(scratch.resolve("data"));
+  void shouldSeeTheMemberGoAndComeBack(
+      EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
       ProbeProcess sidecar =
           ProbeProcess.start(

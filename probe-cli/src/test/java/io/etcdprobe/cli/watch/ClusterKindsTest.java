@@ -12,13 +12,13 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Priority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,15 +30,11 @@ class ClusterKindsTest {
 
   @TempDir Path scratch;
 
-  private Path data;
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
 
   static List<EtcdBuild> builds() {
     return EtcdBuild.all();
-  }
-
-  @BeforeEach
-  void directory() throws Exception {
-    data = Files.createDirectory(scratch.resolve("data"));
   }
 
   @Test
@@ -138,7 +134,8 @@ class ClusterKindsTest {
         """
             .formatted(grpc, http, peer));
     Process member =
-        new ProcessBuilder(build.etcd().toString(), "--config-file=config")
+        new ProcessBuilder(
+                Priority.raised(List.of(build.etcd().toString(), "--config-file=config")))
             .directory(data.toFile())
             .redirectErrorStream(true)
             .redirectOutput(scratch.resolve("s1.log").toFile())
@@ -176,12 +173,8 @@ class ClusterKindsTest {
               .redirectOutput(scratch.resolve("proxy.log").toFile())
               .start();
       try {
-        // The proxy may be slow to start.
-        Result result =
-            SecondTry.of(
-                "ClusterKindsTest",
-                tried -> tried.out().contains("\"proxy\""),
-                () -> watch("http://" + address, "--for=12s"));
+        EtcdMember.awaitHealthy("http://" + address);
+        Result result = watch("http://" + address, "--for=12s");
 
         JsonNode report = report(result);
         assertThat(result.status()).as(result.out()).isEqualTo(3);
@@ -212,49 +205,18 @@ class ClusterKindsTest {
 
   @Test
   void shouldNotGuessTheSizeOfAClusterFromALearner() throws Exception {
-    EtcdBuild build = EtcdBuild.onPath();
-    try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
-      List<Integer> ports = FreePorts.some(2);
-      String client = "http://127.0.0.1:" + ports.getFirst();
-      String peer = "http://127.0.0.1:" + ports.getLast();
-      String added =
-          cluster.member(0).ctl("member", "add", "l2", "--learner", "--peer-urls=" + peer);
-      String initial =
-          added
-              .lines()
-              .filter(line -> line.startsWith("ETCD_INITIAL_CLUSTER="))
-              .findFirst()
-              .orElseThrow()
-              .replaceFirst(".*?=", "")
-              .replace("\"", "");
-      Process learner =
-          new ProcessBuilder(
-                  build.etcd().toString(),
-                  "--name=l2",
-                  "--data-dir=" + data.resolve("l2"),
-                  "--listen-client-urls=" + client,
-                  "--advertise-client-urls=" + client,
-                  "--listen-peer-urls=" + peer,
-                  "--initial-advertise-peer-urls=" + peer,
-                  "--initial-cluster=" + initial,
-                  "--initial-cluster-state=existing")
-              .redirectErrorStream(true)
-              .redirectOutput(scratch.resolve("learner.log").toFile())
-              .start();
-      try {
-        ProbeProcess watch =
-            ProbeProcess.start(
-                scratch, List.of(), "watch", "--format=json", "--endpoints=" + client);
-        watch.until("its role is known", () -> watch.printed().contains("\"role\":\"learner\""));
-        String line =
-            watch.printed().lines().filter(one -> one.contains("\"learner\"")).findFirst().get();
-        JsonNode report = new ObjectMapper().readTree(line);
-        assertThat(report.at("/cluster/size").isNull()).as(line).isTrue();
-        watch.signal("TERM");
-        watch.await();
-      } finally {
-        learner.destroyForcibly().waitFor();
-      }
+    try (EtcdCluster cluster = new EtcdCluster(data, 1);
+        EtcdMember learner = cluster.member(0).add("l2", true, List.of())) {
+      ProbeProcess watch =
+          ProbeProcess.start(
+              scratch, List.of(), "watch", "--format=json", "--endpoints=" + learner.url());
+      watch.until("its role is known", () -> watch.printed().contains("\"role\":\"learner\""));
+      String line =
+          watch.printed().lines().filter(one -> one.contains("\"learner\"")).findFirst().get();
+      JsonNode report = new ObjectMapper().readTree(line);
+      assertThat(report.at("/cluster/size").isNull()).as(line).isTrue();
+      watch.signal("TERM");
+      watch.await();
     }
   }
 

@@ -56,9 +56,9 @@ class FloodTest {
   /** 3 MB a second. */
   private static void flood(EtcdMember etcd) {
     try {
-      while (true) {
+      for (long due = System.nanoTime(); ; due += 100_000_000) {
         etcd.put("/registry/" + KEY, new byte[300_000]);
-        TimeUnit.MILLISECONDS.sleep(95); // the pace of the load
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime()); // the pace of the load
       }
     } catch (IOException full) {
       // The quota is reached.

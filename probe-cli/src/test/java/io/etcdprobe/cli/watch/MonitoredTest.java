@@ -10,11 +10,10 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -33,22 +32,22 @@ class MonitoredTest {
 
   @TempDir Path scratch;
 
-  private Path data;
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
 
   @BeforeEach
   void requireEtcd() throws Exception {
     EtcdBuild.onPath().require();
-    data = Files.createDirectory(scratch.resolve("data"));
   }
 
   @Test
   void shouldJudgeTheMemberOnThisNodeForNodeProblemDetector() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
-      Result well = judged("--format=npd", "--endpoints", cluster.url(0));
+      Result well = watch("--format=npd", "--endpoints", cluster.url(0));
       Result all = asked("--format=nagios", "--for=5s", "--endpoints", cluster.endpoints());
       cluster.member(0).kill();
-      Result gone = judged("--format=npd", "--endpoints", cluster.endpoints());
-      Result other = judged("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
+      Result gone = watch("--format=npd", "--endpoints", cluster.endpoints());
+      Result other = watch("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
 
       assertThat(well.out()).startsWith("OK: m1 answers; m").hasLineCount(1);
       assertThat(well.status()).isZero();
@@ -139,11 +138,6 @@ class MonitoredTest {
     Matcher found = LISTENS.matcher(sidecar.said());
     assertThat(found.find()).isTrue();
     return "--sidecar=" + found.group(1);
-  }
-
-  /** The first result that is one: on a busy machine the time may be too short. */
-  private Result judged(String... arguments) throws Exception {
-    return SecondTry.of("MonitoredTest", result -> result.status() != 2, () -> watch(arguments));
   }
 
   private static String[] words(String... arguments) {

@@ -11,16 +11,14 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.SecondTry;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,26 +32,32 @@ class WatchTest {
 
   @TempDir Path scratch;
 
-  private Path data;
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
 
   @BeforeEach
   void requireEtcd() throws Exception {
     EtcdBuild.onPath().require();
-    data = Files.createDirectory(scratch.resolve("data"));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
   void shouldSeeAHealthyClusterNameItsMembersAndEndSoon(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
-    String[] watch = {"watch", "--once", "--for=20s", "--format=json", "--endpoints"};
-    Timed timed =
-        SecondTry.of(
-            "watch --once ends once its verdict is settled",
-            each -> each.seconds() < 17,
-            () -> Timed.of(() -> ProbeProcess.inside(with(watch, cluster.endpoints()))));
-    assertThat(timed.seconds()).isLessThan(17);
-    Result result = timed.result();
+    List<String> prefix = Priority.raised(List.of());
+    ProbeProcess watch =
+        ProbeProcess.start(
+            scratch,
+            prefix,
+            "watch",
+            "--once",
+            "--for=20s",
+            "--format=json",
+            "--endpoints",
+            cluster.endpoints());
+    long start = System.nanoTime();
+    Result result = watch.await();
+    assertThat((System.nanoTime() - start) / 1e9).as(result.out()).isLessThan(17);
 
     JsonNode report = new ObjectMapper().readTree(result.out());
     assertThat(result.out().lines()).hasSize(1);
@@ -95,22 +99,6 @@ class WatchTest {
 
       assertThat(watch.await().status()).isIn(1, 2);
     }
-  }
-
-  /** The result of a run and how long it took. */
-  private record Timed(Result result, double seconds) {
-
-    static Timed of(Callable<Result> run) throws Exception {
-      long start = System.nanoTime();
-      Result result = run.call();
-      return new Timed(result, (System.nanoTime() - start) / 1e9);
-    }
-  }
-
-  private static String[] with(String[] words, String last) {
-    String[] all = Arrays.copyOf(words, words.length + 1);
-    all[words.length] = last;
-    return all;
   }
 
   private static boolean found(ProbeProcess watch, String member, String cause) {
@@ -329,6 +317,21 @@ class WatchTest {
       assertThat(result.err()).isEmpty();
       JsonNode first = new ObjectMapper().readTree(result.out()).at("/members");
       assertThat(first).anyMatch(member -> member.at("/reachable").asBoolean());
+    }
+  }
+
+  @Test
+  void shouldNotSayOkBeforeEachMemberHasAnsweredOrFailed() throws Exception {
+    String well = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
+    // The kernel accepts connections, and nobody answers them.
+    try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String endpoints = "--endpoints=" + well + ",127.0.0.1:" + hangs.getLocalPort();
+
+      Result result =
+          ProbeProcess.inside(
+              "watch", "--once", "--for=3s", "--timeout=30s", "--no-discover", endpoints);
+
+      assertThat(result.status()).as(result.out()).isEqualTo(3);
     }
   }
 }
