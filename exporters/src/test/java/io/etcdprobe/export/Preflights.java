@@ -132,12 +132,7 @@ public final class Preflights {
         udp(roundTrip),
         stream(300, 100_000_000, roundTrip, false),
         stream(600, 50_000_000, roundTrip, !requestUp.complete()),
-        up,
-        whole,
-        requestUp,
-        request,
-        bulkUp,
-        bulk,
+        new PathRecord.Capacity(up, whole, requestUp, request, bulkUp, bulk),
         IDLE,
         IDLE,
         "");

@@ -167,12 +167,12 @@ public final class Reports {
             .with("plannedNanos", 60_000 * MILLI)
             .with("measuredNanos", measured)
             .with("warmupNanos", 2000 * MILLI)
-            .with("proposals", fsync.count())
-            .with("batches", fsync.count())
-            .with("lateProposals", 3)
-            .with("writtenBytes", 21_000_000)
-            .with("segmentBytes", 64_000_000L)
-            .with("preallocation", measured == 0 ? null : "fallocate")
+            .with(
+                "counts",
+                new WorkloadFacts.WriteCounts(fsync.count(), fsync.count(), 3, 21_000_000))
+            .with(
+                "segments",
+                new WorkloadFacts.SegmentFacts(64_000_000L, measured == 0 ? null : "fallocate"))
             .with("interrupted", measured == 0)
             .build();
     Map<Phase, LatencyProfile> latency =

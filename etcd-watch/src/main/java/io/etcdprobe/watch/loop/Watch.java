@@ -320,14 +320,14 @@ public final class Watch implements AutoCloseable {
         member.raftStates(),
         member.servesRaft(),
         member.health.all(),
-        member.puts.all(),
-        member.linearizable.all(),
-        member.serializable.all(),
+        new MemberWindow.CanaryResults(
+            member.puts.all(), member.linearizable.all(), member.serializable.all()),
         member.stalls.all(now),
-        here ? local.host() : List.of(),
-        here ? local.paths(now) : List.of(),
-        here ? local.probe() : null,
-        member.start,
+        new MemberWindow.LocalReadings(
+            here ? local.host() : List.of(),
+            here ? local.paths(now) : List.of(),
+            here ? local.probe() : null,
+            member.start),
         member.sizes.all());
   }
 

@@ -308,12 +308,7 @@ final class PathProbe implements AutoCloseable {
         udp,
         beats,
         appended,
-        mtuUp,
-        mtuDown,
-        requestUp,
-        requestDown,
-        bulkUp,
-        bulkDown,
+        new PathRecord.Capacity(mtuUp, mtuDown, requestUp, requestDown, bulkUp, bulkDown),
         near,
         far,
         notesLost);

@@ -101,12 +101,12 @@ class PreflightListenerTest {
       assertThat(path.heartbeats().answered().all().count()).isEqualTo(10);
       assertThat(path.appends().answered().all().count()).isEqualTo(20);
       assertThat(path.appends().corrupted()).isZero();
-      assertThat(path.mtuUp().kind()).isEqualTo(PathMtu.Kind.WHOLE);
-      assertThat(path.mtuDown().kind()).isEqualTo(PathMtu.Kind.WHOLE);
-      assertThat(path.requestUp().complete()).isTrue();
-      assertThat(path.requestDown().bytes()).isEqualTo(3 << 19);
-      assertThat(path.bulkUp().bytes()).isGreaterThan(1_000_000);
-      assertThat(path.bulkDown().intact()).isTrue();
+      assertThat(path.capacity().mtuUp().kind()).isEqualTo(PathMtu.Kind.WHOLE);
+      assertThat(path.capacity().mtuDown().kind()).isEqualTo(PathMtu.Kind.WHOLE);
+      assertThat(path.capacity().requestUp().complete()).isTrue();
+      assertThat(path.capacity().requestDown().bytes()).isEqualTo(3 << 19);
+      assertThat(path.capacity().bulkUp().bytes()).isGreaterThan(1_000_000);
+      assertThat(path.capacity().bulkDown().intact()).isTrue();
     }
     assertThat(said).anyMatch(line -> line.equals("127.0.0.1 asks to probe 127.0.0.1"));
   }

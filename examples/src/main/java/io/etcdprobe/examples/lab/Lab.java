@@ -60,12 +60,12 @@ public final class Lab {
   }
 
   private static int run(LabOptions options) throws IOException, InterruptedException {
-    if (!options.tables().isEmpty()) {
-      System.out.print(VersionTable.read(options.tables()).markdown());
+    if (!options.earlier().tables().isEmpty()) {
+      System.out.print(VersionTable.read(options.earlier().tables()).markdown());
       return PLAYED;
     }
     List<Scenario> scenarios = options.chosen(ScenarioFile.readAll(options.scenarios()));
-    if (!options.explained().isEmpty()) {
+    if (!options.earlier().explained().isEmpty()) {
       return explain(options, scenarios);
     }
     if (options.list()) {
@@ -92,8 +92,8 @@ public final class Lab {
             options.watch(),
             TimeUnit.SECONDS.toNanos(options.graceSeconds()),
             options.settleSeconds(),
-            options.keep(),
-            options.prometheus());
+            options.output().keep(),
+            options.output().prometheus());
     Scoreboard board = new Scoreboard();
     boolean failed = false;
     List<Scenario> playable = new ArrayList<>();
@@ -121,12 +121,13 @@ public final class Lab {
 
   private static int explain(LabOptions options, List<Scenario> scenarios)
       throws IOException, InterruptedException {
-    if (options.keep() == null) {
+    if (options.output().keep() == null) {
       throw new IllegalArgumentException("--explain needs the folder of --keep as well");
     }
     ExplainScore hindsight =
-        new ExplainScore(ExplainScore.program(options.probe()), options.keep(), scenarios);
-    for (Path results : options.explained()) {
+        new ExplainScore(
+            ExplainScore.program(options.earlier().probe()), options.output().keep(), scenarios);
+    for (Path results : options.earlier().explained()) {
       hindsight.judge(results);
     }
     System.out.print(hindsight.markdown());
@@ -155,7 +156,7 @@ public final class Lab {
   /** Called after each play, so that a run that is stopped leaves its results so far. */
   private static void save(LabOptions options, String version, Scoreboard board)
       throws IOException {
-    if (options.json() == null) {
+    if (options.output().json() == null) {
       return;
     }
     Map<String, Object> all = new LinkedHashMap<>();
@@ -164,7 +165,8 @@ public final class Lab {
     all.put("graceSeconds", options.graceSeconds());
     all.put("scoreboard", board.table().json().get("rows"));
     all.put("plays", board.json());
-    Files.writeString(options.json(), new ObjectMapper().valueToTree(all).toPrettyString() + "\n");
+    Files.writeString(
+        options.output().json(), new ObjectMapper().valueToTree(all).toPrettyString() + "\n");
   }
 
   /** Missing requirements, in one line. */

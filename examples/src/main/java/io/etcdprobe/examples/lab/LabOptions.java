@@ -20,14 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param graceSeconds how long after its end a fault may still be named
  * @param settleSeconds how long members, watchdog and load run before the timeline begins; 0 for
  *     the usual time
- * @param json a file for all facts about every play
- * @param keep a directory for the watchdog's lines and the members' logs
- * @param prometheus the folder of a Prometheus that scrapes the members, for {@code keep}
+ * @param output what is kept of the plays
  * @param list whether only to list the scenarios
- * @param tables files of {@code --json} to print as one table, instead of playing
- * @param explained files of {@code --json} whose kept plays are given to {@code etcd-probe
- *     explain}, instead of playing
- * @param probe the etcd-probe for that
+ * @param earlier results of earlier plays, to evaluate instead of playing
  */
 public record LabOptions(
     Path scenarios,
@@ -39,13 +34,28 @@ public record LabOptions(
     String watch,
     int graceSeconds,
     int settleSeconds,
-    @Nullable Path json,
-    @Nullable Path keep,
-    @Nullable Path prometheus,
+    PlayOutput output,
     boolean list,
-    List<Path> tables,
-    List<Path> explained,
-    String probe) {
+    EarlierPlays earlier) {
+
+  /**
+   * What is kept of the plays.
+   *
+   * @param json a file for all facts about every play
+   * @param keep a directory for the watchdog's lines and the members' logs
+   * @param prometheus the folder of a Prometheus that scrapes the members, for {@code keep}
+   */
+  public record PlayOutput(@Nullable Path json, @Nullable Path keep, @Nullable Path prometheus) {}
+
+  /**
+   * Results of earlier plays, to evaluate instead of playing.
+   *
+   * @param tables files of {@code --json} to print as one table, instead of playing
+   * @param explained files of {@code --json} whose kept plays are given to {@code etcd-probe
+   *     explain}, instead of playing
+   * @param probe the etcd-probe for that
+   */
+  public record EarlierPlays(List<Path> tables, List<Path> explained, String probe) {}
 
   private static final int GRACE_SECONDS = 30;
   private static final String WATCH =
@@ -121,13 +131,9 @@ public record LabOptions(
         watch,
         grace,
         settle,
-        json,
-        keep,
-        prometheus,
+        new PlayOutput(json, keep, prometheus),
         list,
-        List.copyOf(tables),
-        List.copyOf(explained),
-        probe);
+        new EarlierPlays(List.copyOf(tables), List.copyOf(explained), probe));
   }
 
   private static Path directory(Path given) {

@@ -117,7 +117,7 @@ class ScoreboardTest {
   void takesFilesForATable() {
     LabOptions options = LabOptions.parse(new String[] {"--table", "a.json", "b.json", "--list"});
 
-    assertThat(options.tables()).containsExactly(Path.of("a.json"), Path.of("b.json"));
+    assertThat(options.earlier().tables()).containsExactly(Path.of("a.json"), Path.of("b.json"));
     assertThat(options.list()).isTrue();
   }
 

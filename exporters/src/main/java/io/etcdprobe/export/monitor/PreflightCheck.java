@@ -38,7 +38,13 @@ final class PreflightCheck {
     PathCheck check =
         pair.checks().stream().filter(each -> each.counted() == status).findFirst().orElseThrow();
     return result(
-        pair.from() + " to " + pair.to() + ": " + check.name().key() + ": " + check.reason(),
+        pair.ends().from()
+            + " to "
+            + pair.ends().to()
+            + ": "
+            + check.name().key()
+            + ": "
+            + check.reason(),
         (check.advice() == null ? "" : ". What to do: " + check.advice())
             + (matching.size() == 1
                 ? ""

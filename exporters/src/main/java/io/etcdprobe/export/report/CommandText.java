@@ -90,7 +90,7 @@ final class CommandText {
         line.append(" --full");
       }
     } else {
-      add("count", Long.toString(Math.max(1, load.proposals())));
+      add("count", Long.toString(Math.max(1, load.counts().proposals())));
     }
     if (report.verdict().reasons().stream()
         .noneMatch(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS)) {

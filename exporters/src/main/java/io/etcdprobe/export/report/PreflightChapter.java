@@ -33,7 +33,8 @@ final class PreflightChapter implements Chapter {
 
   @Override
   public Headline headline() {
-    List<PathResult> deciding = result.pairs().stream().filter(path -> path.index() == 0).toList();
+    List<PathResult> deciding =
+        result.pairs().stream().filter(path -> path.ends().index() == 0).toList();
     long alike = deciding.stream().filter(path -> path.status() == result.status()).count();
     return Headline.of(
         result.status(),
@@ -69,7 +70,7 @@ final class PreflightChapter implements Chapter {
                 Stream.concat(
                     Stream.of(member),
                     result.pairs().stream()
-                        .filter(path -> path.index() > 0 && path.to().equals(member))
+                        .filter(path -> path.ends().index() > 0 && path.ends().to().equals(member))
                         .map(PathResult::target)
                         .distinct()))
         .toList();
@@ -115,7 +116,7 @@ final class PreflightChapter implements Chapter {
 
   private Optional<PathResult> path(String from, String column) {
     return result.pairs().stream()
-        .filter(path -> path.from().equals(from) && path.target().equals(column))
+        .filter(path -> path.ends().from().equals(from) && path.target().equals(column))
         .findFirst();
   }
 
@@ -130,7 +131,7 @@ final class PreflightChapter implements Chapter {
       html.add(
           "<div class='card finding {}'><h4><bdi>{}</bdi> to <bdi>{}</bdi></h4>",
           StatusStyle.of(path.status()).style(),
-          path.from(),
+          path.ends().from(),
           path.target());
       path.open().forEach(check -> check(html, check));
       html.add("</div>\n");
@@ -233,7 +234,7 @@ final class PreflightChapter implements Chapter {
     return "**"
         + check.status().key()
         + "** "
-        + Markdown.code(path.from())
+        + Markdown.code(path.ends().from())
         + " to "
         + Markdown.code(path.target())
         + ", "

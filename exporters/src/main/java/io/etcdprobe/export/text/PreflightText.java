@@ -40,7 +40,7 @@ public final class PreflightText {
 
   private void render() {
     MeshGroups meshes = new MeshGroups(report.members());
-    report.pairs().forEach(pair -> meshes.pair(pair.from(), pair.to()));
+    report.pairs().forEach(pair -> meshes.pair(pair.ends().from(), pair.ends().to()));
     meshes.all().stream().filter(mesh -> mesh.size() > 1).forEach(this::matrix);
     overlays();
     pairs();
@@ -107,7 +107,7 @@ public final class PreflightText {
     for (String member : members) {
       columns.add(member);
       report.pairs().stream()
-          .filter(pair -> pair.to().equals(member) && pair.index() > 0)
+          .filter(pair -> pair.ends().to().equals(member) && pair.ends().index() > 0)
           .map(pair -> label(pair))
           .distinct()
           .forEach(columns::add);
@@ -116,13 +116,17 @@ public final class PreflightText {
   }
 
   private static String label(PathResult path) {
-    return path.to() + "/" + path.address();
+    return path.ends().to() + "/" + path.ends().address();
   }
 
   private @Nullable PathResult pair(String from, String column) {
     return report.pairs().stream()
-        .filter(pair -> pair.from().equals(from))
-        .filter(pair -> pair.index() == 0 ? pair.to().equals(column) : label(pair).equals(column))
+        .filter(pair -> pair.ends().from().equals(from))
+        .filter(
+            pair ->
+                pair.ends().index() == 0
+                    ? pair.ends().to().equals(column)
+                    : label(pair).equals(column))
         .findFirst()
         .orElse(null);
   }
@@ -144,13 +148,13 @@ public final class PreflightText {
         }
         any = true;
         page.labelled(
-            shown(pair.from() + " to " + pair.to()),
+            shown(pair.ends().from() + " to " + pair.ends().to()),
             "%s (95 %%: %s to %s) over %s"
                 .formatted(
                     signed(over.medianNanos()),
                     signed(over.lowNanos()),
                     signed(over.highNanos()),
-                    pair.address()));
+                    pair.ends().address()));
       }
     }
     if (any) {
@@ -186,8 +190,12 @@ public final class PreflightText {
   }
 
   private static String heading(PathResult path) {
-    boolean named = path.address().isEmpty() || path.address().equals(path.to());
-    return path.from() + " to " + path.to() + (named ? "" : " (" + path.address() + ")");
+    boolean named =
+        path.ends().address().isEmpty() || path.ends().address().equals(path.ends().to());
+    return path.ends().from()
+        + " to "
+        + path.ends().to()
+        + (named ? "" : " (" + path.ends().address() + ")");
   }
 
   private void check(PathCheck check) {

@@ -258,12 +258,11 @@ final class ReportBuilder {
         options.durationNanos() == 0 ? null : options.durationNanos(),
         ended.measuredNanos(),
         ended.warmupNanos(),
-        ended.loop.proposals(),
-        ended.loop.batches(),
-        ended.loop.late(),
-        writtenBytes,
-        workload.segmentBytes() == 0 ? null : workload.segmentBytes(),
-        workload.preallocation() == null ? null : workload.preallocation().key(),
+        new WorkloadFacts.WriteCounts(
+            ended.loop.proposals(), ended.loop.batches(), ended.loop.late(), writtenBytes),
+        new WorkloadFacts.SegmentFacts(
+            workload.segmentBytes() == 0 ? null : workload.segmentBytes(),
+            workload.preallocation() == null ? null : workload.preallocation().key()),
         ended.stopRequested(),
         ended.check.certain(),
         options.timing(),

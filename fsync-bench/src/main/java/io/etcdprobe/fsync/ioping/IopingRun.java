@@ -56,8 +56,8 @@ public final class IopingRun implements AutoCloseable {
     this.async = async;
     this.opened = opened;
     this.spikes =
-        options.spikeNanos() > 0
-            ? new SpikeLog(options.spikeNanos(), options.filter().warmup())
+        options.reporting().spikeNanos() > 0
+            ? new SpikeLog(options.reporting().spikeNanos(), options.reporting().filter().warmup())
             : null;
   }
 
@@ -76,12 +76,12 @@ public final class IopingRun implements AutoCloseable {
     if (options.bytes() > LARGEST_TRANSFER) {
       warnings.accept("this platform supports requests " + LARGEST_TRANSFER + " bytes at most");
     }
-    AsyncRequest async = options.async() ? setUpAsync() : null;
+    AsyncRequest async = options.mode().async() ? setUpAsync() : null;
     AlignedMemory memory = null;
     try {
-      if (options.flags().contains(VectorRequest.Flag.NO_WAIT)
-          && !options.cached()
-          && !options.direct()) {
+      if (options.mode().flags().contains(VectorRequest.Flag.NO_WAIT)
+          && !options.mode().cached()
+          && !options.mode().direct()) {
         warnings.accept("nowait without cached or direct I/O is supposed to fail");
       }
       Path path = path(options.path());
@@ -89,7 +89,8 @@ public final class IopingRun implements AutoCloseable {
       if (status.type() != FileStatus.Type.DIRECTORY) {
         refuseToShred(options, path, status);
       } else {
-        RequestFile.workBytes(options, options.offset() + options.temporaryBytes());
+        RequestFile.workBytes(
+            options, options.workingSet().offset() + options.workingSet().temporaryBytes());
       }
       memory = allocate(options.bytes());
       warmUp(options, memory, async, warmup);
@@ -186,12 +187,12 @@ public final class IopingRun implements AutoCloseable {
     PlainRequest plain = new PlainRequest(file, buffer);
     RequestMethod path;
     if (async != null) {
-      async.prepare(file, buffer, options.flags());
+      async.prepare(file, buffer, options.mode().flags());
       path = new RequestMethod.Asynchronous(async);
-    } else if (options.flags().isEmpty()) {
+    } else if (options.mode().flags().isEmpty()) {
       path = new RequestMethod.Plain(plain);
     } else {
-      path = new RequestMethod.Vectored(new VectorRequest(file, buffer, options.flags()));
+      path = new RequestMethod.Vectored(new VectorRequest(file, buffer, options.mode().flags()));
     }
     return new RequestSeries.Target(plain, path, buffer, random, workBytes);
   }

@@ -41,8 +41,8 @@ final class MemberProtection {
     checkOwner(options, directory);
     Volume volume = directory.volume();
     long kept = SpaceGuard.keptBytes(volume.sizeBytes());
-    long bytes = options.temporaryBytes();
-    if (!options.force()
+    long bytes = options.workingSet().temporaryBytes();
+    if (!options.write().force()
         && bytes > HARMLESS_BYTES
         && volume.isKnown()
         && volume.freeBytes() - bytes < kept) {
@@ -55,7 +55,7 @@ final class MemberProtection {
   private static void checkOwner(IopingOptions options, PosixDirectory directory)
       throws IopingException {
     try {
-      if (!options.force() && EtcdDirectory.is(directory)) {
+      if (!options.write().force() && EtcdDirectory.is(directory)) {
         throw refused(
             "\"%s\" belongs to an etcd member, and nothing else may write there"
                 .formatted(options.path()));

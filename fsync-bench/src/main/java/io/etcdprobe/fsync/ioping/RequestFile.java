@@ -57,10 +57,14 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
    * @throws IopingException if the target is too small
    */
   static long workBytes(IopingOptions options, long bytes) throws IopingException {
-    if (options.workBytes() > bytes || options.offset() > bytes - options.workBytes()) {
+    if (options.workingSet().workBytes() > bytes
+        || options.workingSet().offset() > bytes - options.workingSet().workBytes()) {
       throw new IopingException(IopingException.PREPARATION, "target is too small for this");
     }
-    long used = options.workBytes() > 0 ? options.workBytes() : bytes - options.offset();
+    long used =
+        options.workingSet().workBytes() > 0
+            ? options.workingSet().workBytes()
+            : bytes - options.workingSet().offset();
     if (options.bytes() > used) {
       throw new IopingException(
           IopingException.PREPARATION, "request size is too big for this target");
@@ -75,11 +79,11 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
       XorShiftRandom random,
       Consumer<String> warnings)
       throws IopingException {
-    long used = options.temporaryBytes();
+    long used = options.workingSet().temporaryBytes();
     PosixFile file;
     try (PosixDirectory directory = PosixDirectory.openFollowing(path)) {
       MemberProtection.checkDirectory(options, directory);
-      file = options.keep() ? kept(options, directory) : nameless(options, directory);
+      file = options.workingSet().keep() ? kept(options, directory) : nameless(options, directory);
     } catch (PosixException failed) {
       throw IopingException.of(
           IopingException.PREPARATION,
@@ -90,8 +94,8 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
       setDirect(options, file);
       // Describe it before filling it: requests must follow while it is in the processor's caches.
       RequestFile described = described(options, file, used, warnings);
-      if (!options.keep() || !filled(file, options.offset() + used)) {
-        fill(file, buffer, random, options.offset(), used);
+      if (!options.workingSet().keep() || !filled(file, options.workingSet().offset() + used)) {
+        fill(file, buffer, random, options.workingSet().offset(), used);
       }
       file.fsync();
       return described;
@@ -214,7 +218,7 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
           throw IopingException.of(
               IopingException.PREPARATION, "block get size ioctl failed", failed);
         }
-        bytes = options.offset() + options.temporaryBytes();
+        bytes = options.workingSet().offset() + options.workingSet().temporaryBytes();
         target = new RequestTarget(options.path(), "character", "device", 0);
       }
       long used = workBytes(options, bytes);
@@ -256,7 +260,7 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
   private static final int BUSY = 16;
 
   private static void setDirect(IopingOptions options, PosixFile file) throws IopingException {
-    if (!options.direct()) {
+    if (!options.mode().direct()) {
       return;
     }
     try {
@@ -282,10 +286,10 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
 
   private static void expectRandom(
       IopingOptions options, PosixFile file, long used, Consumer<String> warnings) {
-    if (options.linear() && options.cached()) {
+    if (options.linear() && options.mode().cached()) {
       return;
     }
-    int error = file.expectRandom(options.offset(), used);
+    int error = file.expectRandom(options.workingSet().offset(), used);
     if (error != 0) {
       warnings.accept(
           IopingException.of(
@@ -299,10 +303,10 @@ record RequestFile(PosixFile file, RequestTarget target, long workBytes) {
     if (writing) {
       flags.add(OpenFlag.READ_WRITE);
     }
-    if (options.sync()) {
+    if (options.mode().sync()) {
       flags.add(OpenFlag.SYNC);
     }
-    if (options.dataSync()) {
+    if (options.mode().dataSync()) {
       flags.add(OpenFlag.DSYNC);
     }
     return flags;

@@ -65,13 +65,13 @@ final class RequestSeries {
     this.observer = observer;
     this.warnings = warnings;
     this.spikes = spikes;
-    this.recorder = options.quantiles() ? new LatencyRecorder() : null;
-    this.intervals = options.intervals() ? new IntervalLog() : null;
+    this.recorder = options.reporting().quantiles() ? new LatencyRecorder() : null;
+    this.intervals = options.reporting().intervals() ? new IntervalLog() : null;
     long now = System.nanoTime();
-    total = new RequestTally(options.filter(), now);
-    part = new RequestTally(options.filter(), now);
-    deadline = now + options.workNanos();
-    periodDeadline = now + options.periodNanos();
+    total = new RequestTally(options.reporting().filter(), now);
+    part = new RequestTally(options.reporting().filter(), now);
+    deadline = now + options.pacing().workNanos();
+    periodDeadline = now + options.reporting().periodNanos();
     next = now;
   }
 
@@ -86,20 +86,20 @@ final class RequestSeries {
     if (!options.linear()) {
       at = target.random.below(target.workBytes / options.bytes()) * options.bytes();
     }
-    boolean write = options.alternate() ? (index & 1) == 1 : options.writing();
+    boolean write = options.write().alternate() ? (index & 1) == 1 : options.writing();
     // Within a burst nothing is scheduled: a request is due when the one before it has ended.
     long due = burst == 0 ? next : endNanos;
-    Notice notice = request(write, options.offset() + at);
+    Notice notice = request(write, options.workingSet().offset() + at);
     long now = endNanos;
-    boolean burstEnds = options.burst() == 0 || ++burst == options.burst();
+    boolean burstEnds = options.pacing().burst() == 0 || ++burst == options.pacing().burst();
     if (burstEnds) {
       burst = 0;
-      next += options.intervalNanos();
+      next += options.pacing().intervalNanos();
     }
-    if (now - next > 0 && !options.fromIntended()) {
+    if (now - next > 0 && !options.pacing().fromIntended()) {
       next = now;
     }
-    long nanos = now - (options.fromIntended() ? earlier(due, startNanos) : startNanos);
+    long nanos = now - (options.pacing().fromIntended() ? earlier(due, startNanos) : startNanos);
     if (returned > 0) {
       notice = part.add(index, nanos);
       noteLatency(write, nanos, notice);
@@ -107,11 +107,12 @@ final class RequestSeries {
     if (intervals != null) {
       intervals.reportIfDue(now, observer);
     }
-    if (!options.silent()) {
+    if (!options.reporting().silent()) {
       report(write, nanos, notice, burstEnds);
     }
-    if ((options.periodRequests() > 0 && part.valid() >= options.periodRequests())
-        || (options.periodNanos() > 0 && next - periodDeadline >= 0)) {
+    if ((options.reporting().periodRequests() > 0
+            && part.valid() >= options.reporting().periodRequests())
+        || (options.reporting().periodNanos() > 0 && next - periodDeadline >= 0)) {
       endPeriod(now);
     }
     if (options.linear()) {
@@ -120,8 +121,8 @@ final class RequestSeries {
         at = 0;
       }
     }
-    return !(options.count() > 0 && index >= options.count())
-        && !(options.workNanos() > 0
+    return !(options.pacing().count() > 0 && index >= options.pacing().count())
+        && !(options.pacing().workNanos() > 0
             && (next - deadline >= 0 || System.nanoTime() - deadline >= 0));
   }
 
@@ -155,7 +156,7 @@ final class RequestSeries {
 
   /** Makes one request and sets {@link #returned}, {@link #startNanos} and {@link #endNanos}. */
   private @Nullable Notice request(boolean write, long offset) throws IopingException {
-    if (!options.cached()) {
+    if (!options.mode().cached()) {
       long dropped = target.plain.dropCache(offset);
       if (dropped != 0) {
         throw IopingException.of(
@@ -167,7 +168,7 @@ final class RequestSeries {
     if (write) {
       target.random.fill(target.buffer, options.bytes());
     }
-    if (options.cached()) {
+    if (options.mode().cached()) {
       // Printing has pushed the call's code out of the processor's caches, which would cost about a
       // microsecond.
       target.plain.approach();
@@ -195,7 +196,7 @@ final class RequestSeries {
     RequestMethod path = target.path;
     long start = System.nanoTime();
     long result = write ? path.write(offset) : path.read(offset);
-    long durable = write && !options.cached() && result >= 0 ? target.plain.sync() : 0;
+    long durable = write && !options.mode().cached() && result >= 0 ? target.plain.sync() : 0;
     endNanos = System.nanoTime();
     startNanos = start;
     returned = result;
@@ -209,7 +210,8 @@ final class RequestSeries {
     }
     int error = (int) -returned;
     returned = 0;
-    if (error == Errno.EAGAIN.number() && options.flags().contains(VectorRequest.Flag.NO_WAIT)) {
+    if (error == Errno.EAGAIN.number()
+        && options.mode().flags().contains(VectorRequest.Flag.NO_WAIT)) {
       return Notice.WOULD_WAIT;
     }
     if (error == Errno.EINTR.number()) {
@@ -246,7 +248,7 @@ final class RequestSeries {
             nanos,
             returned > 0 && RequestTally.counts(notice),
             notice,
-            options.burst() > 0 && burstEnds));
+            options.pacing().burst() > 0 && burstEnds));
   }
 
   private void endPeriod(long now) {
@@ -254,7 +256,7 @@ final class RequestSeries {
         part.finish(now, options.bytes()),
         recorder == null ? null : LatencyProfile.of(recorder.takeInterval(), 0));
     total.merge(part);
-    part = new RequestTally(options.filter(), now);
-    periodDeadline = now + options.periodNanos();
+    part = new RequestTally(options.reporting().filter(), now);
+    periodDeadline = now + options.reporting().periodNanos();
   }
 }

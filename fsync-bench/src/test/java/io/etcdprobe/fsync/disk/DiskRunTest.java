@@ -56,13 +56,13 @@ class DiskRunTest {
       throws Exception {
     DiskReport report = measure(options(pattern, 0, 23, 0));
 
-    assertThat(report.workload().proposals()).isEqualTo(23);
+    assertThat(report.workload().counts().proposals()).isEqualTo(23);
     assertThat(report.latency(Phase.WAL_FSYNC).count() + report.latency(Phase.SEGMENT_CUT).count())
         .isEqualTo(23);
     assertThat(report.latency(Phase.WAL_FSYNC_RESPONSE).count()).isEqualTo(23);
     assertThat(report.latency(Phase.WRITE).isEmpty())
         .isEqualTo(pattern == WritePattern.DSYNC || pattern == WritePattern.DIRECT);
-    assertThat(report.workload().writtenBytes()).isGreaterThanOrEqualTo(23 * 2300);
+    assertThat(report.workload().counts().writtenBytes()).isGreaterThanOrEqualTo(23 * 2300);
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -74,7 +74,7 @@ class DiskRunTest {
     assertThat(report.latency(Phase.SEGMENT_CUT).count()).isEqualTo(1);
     assertThat(report.latency(Phase.BACKEND_COMMIT).count()).isBetween(5L, 20L);
     assertThat(report.workload().measuredNanos()).isBetween(1_900_000_000L, 20_000_000_000L);
-    assertThat(report.workload().preallocation()).isEqualTo("fallocate");
+    assertThat(report.workload().segments().preallocation()).isEqualTo("fallocate");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -135,10 +135,10 @@ class DiskRunTest {
 
     assertThat(report.backToBack()).isNotNull();
     assertThat(report.backToBack().nanos()).isGreaterThanOrEqualTo(200_000_000L);
-    assertThat(report.workload().proposals()).isBetween(1L, 101L);
+    assertThat(report.workload().counts().proposals()).isBetween(1L, 101L);
     assertThat(report.latency(Phase.WAL_FSYNC_RESPONSE).count())
-        .isEqualTo(report.workload().proposals());
-    assertThat(report.workload().writtenBytes()).isLessThan(2_000_000);
+        .isEqualTo(report.workload().counts().proposals());
+    assertThat(report.workload().counts().writtenBytes()).isLessThan(2_000_000);
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -275,7 +275,7 @@ class DiskRunTest {
             null,
             true);
 
-    assertThat(measure(large).workload().proposals()).isEqualTo(22);
+    assertThat(measure(large).workload().counts().proposals()).isEqualTo(22);
   }
 
   @Test

@@ -257,37 +257,39 @@ final class IopingArguments {
   IopingOptions options() {
     return new IopingOptions(
         path,
-        given(Flag.CACHED),
-        given(Flag.DIRECT),
-        given(Flag.SYNC),
-        given(Flag.DSYNC),
-        given(Flag.ASYNC),
-        requestFlags(),
+        new IopingOptions.IoMode(
+            given(Flag.CACHED),
+            given(Flag.DIRECT),
+            given(Flag.SYNC),
+            given(Flag.DSYNC),
+            given(Flag.ASYNC),
+            requestFlags()),
         given(Flag.LINEAR),
-        writes,
-        given(Flag.READ_WRITE),
-        given(Flag.KEEP),
-        given(Flag.FORCE),
+        new IopingOptions.WriteMode(writes, given(Flag.READ_WRITE), given(Flag.FORCE)),
+        new IopingOptions.WorkingSet(
+            given(Flag.KEEP),
+            number(Flag.WORK_SIZE, 0),
+            temporarySize(),
+            number(Flag.WORK_OFFSET, 0)),
         number(Flag.ENTROPY, 0),
         size(),
-        number(Flag.WORK_SIZE, 0),
-        temporarySize(),
-        number(Flag.WORK_OFFSET, 0),
-        interval(),
-        number(Flag.BURST, 0),
-        number(Flag.WORK_TIME, given(Flag.RAPID) ? 3 * SECOND : 0),
-        number(Flag.COUNT, 0),
-        new RequestFilter(
-            number(Flag.WARMUP, RequestFilter.DEFAULT.warmup()),
-            number(Flag.MIN_TIME, RequestFilter.DEFAULT.minNanos()),
-            number(Flag.MAX_TIME, RequestFilter.DEFAULT.maxNanos())),
-        number(Flag.PRINT_COUNT, 0),
-        number(Flag.PRINT_INTERVAL, 0),
-        quiet(),
-        given(Flag.FROM_INTENDED),
-        given(Flag.PERCENTILES) || given(Flag.HISTOGRAM),
-        given(Flag.HDR),
-        given(Flag.VERDICT) ? threshold() : 0);
+        new IopingOptions.Pacing(
+            interval(),
+            number(Flag.BURST, 0),
+            number(Flag.WORK_TIME, given(Flag.RAPID) ? 3 * SECOND : 0),
+            number(Flag.COUNT, 0),
+            given(Flag.FROM_INTENDED)),
+        new IopingOptions.Reporting(
+            new RequestFilter(
+                number(Flag.WARMUP, RequestFilter.DEFAULT.warmup()),
+                number(Flag.MIN_TIME, RequestFilter.DEFAULT.minNanos()),
+                number(Flag.MAX_TIME, RequestFilter.DEFAULT.maxNanos())),
+            number(Flag.PRINT_COUNT, 0),
+            number(Flag.PRINT_INTERVAL, 0),
+            quiet(),
+            given(Flag.PERCENTILES) || given(Flag.HISTOGRAM),
+            given(Flag.HDR),
+            given(Flag.VERDICT) ? threshold() : 0));
   }
 
   /** The number given with a flag, or the fallback without the flag. */

@@ -86,8 +86,8 @@ final class IopingOutput implements RequestObserver, AutoCloseable {
         to,
         style,
         new IopingText.Content(
-            arguments.options().alternate(),
-            arguments.options().writes() > 0,
+            arguments.options().write().alternate(),
+            arguments.options().write().writes() > 0,
             arguments.quiet(),
             arguments.periodic(),
             arguments.given(Flag.PERCENTILES),

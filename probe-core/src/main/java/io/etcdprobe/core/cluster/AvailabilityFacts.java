@@ -89,12 +89,12 @@ final class AvailabilityFacts {
         .anyMatch(
             member ->
                 Lookback.last(member.status()) != null
-                    || Lookback.fresh(member.puts(), window.nowNanos()) != null);
+                    || Lookback.fresh(member.canary().puts(), window.nowNanos()) != null);
   }
 
   private MemberAvailability member(MemberInfo info, @Nullable MemberWindow member) {
     StatusReading status = member == null ? null : Lookback.last(member.status());
-    HostReading host = member == null ? null : Lookback.last(member.host());
+    HostReading host = member == null ? null : Lookback.last(member.local().host());
     return new MemberAvailability(
         member == null ? info.displayName() : member.name(),
         info.id().isEmpty() ? null : info.id(),

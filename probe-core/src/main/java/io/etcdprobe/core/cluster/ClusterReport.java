@@ -91,7 +91,11 @@ public final class ClusterReport {
 
   /** A member may refuse its status but serve reads: the two need different rights. */
   private static boolean answersGrpc(MemberWindow member) {
-    return Stream.of(member.status(), member.linearizable(), member.serializable(), member.puts())
+    return Stream.of(
+            member.status(),
+            member.canary().linearizable(),
+            member.canary().serializable(),
+            member.canary().puts())
         .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
   }
 

@@ -28,9 +28,9 @@ final class MemberReports {
     StatusReading status = Lookback.last(member.status());
     MetricsReading metrics = Lookback.last(member.metrics());
     Map<String, Long> latencies = new LinkedHashMap<>();
-    latency("put", member.puts(), latencies);
-    latency("linearizable-read", member.linearizable(), latencies);
-    latency("serializable-read", member.serializable(), latencies);
+    latency("put", member.canary().puts(), latencies);
+    latency("linearizable-read", member.canary().linearizable(), latencies);
+    latency("serializable-read", member.canary().serializable(), latencies);
     latency("status", member.status(), latencies);
     fsync(member, latencies);
     Map<String, String> troubles = new LinkedHashMap<>();
@@ -39,9 +39,9 @@ final class MemberReports {
     error("status", member.status(), endpoint, troubles);
     error("metrics", member.metrics(), endpoint, troubles);
     error("health", member.health(), endpoint, troubles);
-    error("put", member.puts(), endpoint, troubles);
-    error("linearizable-read", member.linearizable(), endpoint, troubles);
-    error("serializable-read", member.serializable(), endpoint, troubles);
+    error("put", member.canary().puts(), endpoint, troubles);
+    error("linearizable-read", member.canary().linearizable(), endpoint, troubles);
+    error("serializable-read", member.canary().serializable(), endpoint, troubles);
     if (!member.diskSeen() && !member.metrics().isEmpty()) {
       String nothing = "its metrics do not have " + EtcdMetric.WAL_FSYNC;
       troubles.put(MemberReport.DISK, troubles.getOrDefault("metrics", nothing));

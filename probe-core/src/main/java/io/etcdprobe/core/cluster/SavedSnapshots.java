@@ -75,7 +75,7 @@ final class SavedSnapshots {
         others = others == null ? step.events() : others.plus(step.events());
       }
     }
-    DiskProbeReport probe = member.probe();
+    DiskProbeReport probe = member.local().probe();
     if (probe != null) {
       explained |= probe.underWayNanos() > 0 && snapshot.explains(now - probe.underWayNanos());
       for (Stall each : probe.lastStalls()) {

@@ -71,10 +71,10 @@ final class ServingCheck {
     if (Boolean.FALSE.equals(inStep)) {
       return raft == null ? ServingState.DOWN : ServingState.BEHIND;
     }
-    if (Lookback.decided(member.linearizable(), cluster.nowNanos())) {
+    if (Lookback.decided(member.canary().linearizable(), cluster.nowNanos())) {
       return ServingState.SERVING;
     }
-    if (member.linearizable().isEmpty()) {
+    if (member.canary().linearizable().isEmpty()) {
       return ServingState.UNKNOWN;
     }
     return raft != null ? ServingState.BEHIND : silent(member, inStep, cluster);

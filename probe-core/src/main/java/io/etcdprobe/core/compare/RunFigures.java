@@ -70,7 +70,8 @@ final class RunFigures {
             .map(stall -> new Spell(nanosSinceStart(stall), stall.nanos()))
             .toList();
     long measured = report.workload().measuredNanos();
-    int[] events = new StallHistory(spells, measured, report.workload().batches()).events();
+    int[] events =
+        new StallHistory(spells, measured, report.workload().counts().batches()).events();
     double kept = report.stalls().size() / (double) Math.max(1, report.stallCount());
     return new EventSample(
         events.length == 0 ? 0 : events[events.length - 1] + 1,

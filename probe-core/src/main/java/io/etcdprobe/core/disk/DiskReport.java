@@ -86,7 +86,7 @@ public record DiskReport(
             .anyMatch(
                 reason -> reason.status().compareTo(Status.WARN) >= 0 && reason.decision() != null);
     return host.otherWriters().stream()
-        .filter(writer -> slow && writer.bytes() >= workload.writtenBytes())
+        .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)
         .toList();
   }

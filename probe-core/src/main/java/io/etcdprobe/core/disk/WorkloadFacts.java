@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.json.Unwrapped;
 import io.etcdprobe.core.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param plannedNanos planned duration, nanoseconds; null when only a count was given
  * @param measuredNanos measured time without the warm-up, nanoseconds
  * @param warmupNanos warm-up before it, nanoseconds
- * @param proposals proposals (writes) measured
- * @param batches write-and-fdatasync pairs that they made
- * @param lateProposals proposals that could not start on time because an earlier batch was under
- *     way
- * @param writtenBytes bytes we wrote in the measured time, including frames and pages
- * @param segmentBytes size of a WAL segment; null for a pattern without segments
- * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not
- *     preallocate
+ * @param counts how much was written in the measured time
+ * @param segments how the files of the WAL were made
  * @param interrupted whether a signal ended it early
  * @param decided whether it ended before its time because the verdict was certain
  * @param timing the cluster timing it is judged by
@@ -32,13 +27,30 @@ public record WorkloadFacts(
     @Nullable Long plannedNanos,
     long measuredNanos,
     long warmupNanos,
-    long proposals,
-    long batches,
-    long lateProposals,
-    long writtenBytes,
-    @Nullable Long segmentBytes,
-    @Nullable String preallocation,
+    @Unwrapped WriteCounts counts,
+    @Unwrapped SegmentFacts segments,
     boolean interrupted,
     boolean decided,
     ElectionTiming timing,
-    @Nullable CopiedLoad like) {}
+    @Nullable CopiedLoad like) {
+
+  /**
+   * How much was written in the measured time.
+   *
+   * @param proposals proposals (writes) measured
+   * @param batches write-and-fdatasync pairs that they made
+   * @param lateProposals proposals that could not start on time because an earlier batch was under
+   *     way
+   * @param writtenBytes bytes we wrote in the measured time, including frames and pages
+   */
+  public record WriteCounts(long proposals, long batches, long lateProposals, long writtenBytes) {}
+
+  /**
+   * How the files of the WAL were made.
+   *
+   * @param segmentBytes size of a WAL segment; null for a pattern without segments
+   * @param preallocation {@code fallocate} or {@code ftruncate}; null for a pattern that does not
+   *     preallocate
+   */
+  public record SegmentFacts(@Nullable Long segmentBytes, @Nullable String preallocation) {}
+}

@@ -92,7 +92,7 @@ final class DatagramChecks {
       return noDatagrams(Name.BURST, path);
     }
     PathDirection worst =
-        path.up().longestBurstNanos() >= path.down().longestBurstNanos()
+        path.udp().up().longestBurstNanos() >= path.udp().down().longestBurstNanos()
             ? PathDirection.up(path)
             : PathDirection.down(path);
     long burst = worst.loss().longestBurstNanos();
@@ -206,7 +206,7 @@ final class DatagramChecks {
     return PathCheck.of(
         name,
         INCONCLUSIVE,
-        path.up().received() > 0
+        path.udp().up().received() > 0
             ? path.from() + " to " + path.to() + ": datagrams arrive, but no answer comes back"
             : "no datagram was answered",
         "let UDP pass on the peer port while you test; etcd itself needs TCP only");

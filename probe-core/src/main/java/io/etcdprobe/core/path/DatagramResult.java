@@ -25,17 +25,17 @@ public record DatagramResult(
     LatencyProfile rtt) {
 
   static DatagramResult of(PathMeasurement path) {
-    OneWay up = path.up();
-    OneWay down = path.down();
+    OneWay up = path.udp().up();
+    OneWay down = path.udp().down();
     return new DatagramResult(
         up.sent(),
-        path.roundTrip().count(),
+        path.udp().roundTrip().count(),
         up.lost(),
         down.lost(),
         Math.max(up.longestBurstNanos(), down.longestBurstNanos()),
         up,
         down,
-        path.roundTrip());
+        path.udp().roundTrip());
   }
 
   /** The larger share of datagrams lost of the two directions, 0 to 1. */

@@ -14,16 +14,20 @@ import java.util.List;
 record PathDirection(String name, OneWay loss, PathMtu mtu, Transfer request, Transfer bulk) {
   static PathDirection up(PathMeasurement path) {
     return new PathDirection(
-        path.from() + " to " + path.to(), path.up(), path.mtuUp(), path.requestUp(), path.bulkUp());
+        path.from() + " to " + path.to(),
+        path.udp().up(),
+        path.capacity().mtuUp(),
+        path.capacity().requestUp(),
+        path.capacity().bulkUp());
   }
 
   static PathDirection down(PathMeasurement path) {
     return new PathDirection(
         path.to() + " to " + path.from(),
-        path.down(),
-        path.mtuDown(),
-        path.requestDown(),
-        path.bulkDown());
+        path.udp().down(),
+        path.capacity().mtuDown(),
+        path.capacity().requestDown(),
+        path.capacity().bulkDown());
   }
 
   static List<PathDirection> of(PathMeasurement path) {

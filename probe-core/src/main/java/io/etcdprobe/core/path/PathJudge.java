@@ -39,13 +39,17 @@ public final class PathJudge {
   /** Returns a check for each measured property, in the order of their names. */
   public List<PathCheck> judge(PathMeasurement path) {
     List<PathCheck> checks = new ArrayList<>();
-    checks.add(names(path.lookup()));
-    if (!path.ports().isEmpty()) {
+    checks.add(names(path.reachability().lookup()));
+    if (!path.reachability().ports().isEmpty()) {
       checks.add(ports(path));
     }
     if (!path.measured()) {
       checks.add(
-          PathCheck.of(Name.PROBE, INCONCLUSIVE, path.failure(), "correct this and run it again"));
+          PathCheck.of(
+              Name.PROBE,
+              INCONCLUSIVE,
+              path.reachability().failure(),
+              "correct this and run it again"));
       return List.copyOf(checks);
     }
     checks.add(TransferChecks.mtu(path));
@@ -87,11 +91,11 @@ public final class PathJudge {
 
   private static PathCheck ports(PathMeasurement path) {
     List<PortCheck> closed =
-        path.ports().stream().filter(Predicate.not(PortCheck::reached)).toList();
+        path.reachability().ports().stream().filter(Predicate.not(PortCheck::reached)).toList();
     if (closed.isEmpty()) {
       return PathCheck.pass(
           Name.PORTS,
-          path.ports().stream()
+          path.reachability().ports().stream()
               .map(port -> port.port() + " in " + LatencyText.of(port.connectNanos()))
               .reduce((a, b) -> a + ", " + b)
               .orElse(""));
@@ -108,8 +112,8 @@ public final class PathJudge {
   }
 
   private PathCheck stream(PathMeasurement path) {
-    StreamResult beats = path.heartbeats();
-    StreamResult appends = path.appends();
+    StreamResult beats = path.tcp().heartbeats();
+    StreamResult appends = path.tcp().appends();
     if (beats.sent() == 0 || appends.sent() == 0) {
       return PathCheck.of(
           Name.STREAM,
@@ -151,7 +155,8 @@ public final class PathJudge {
   }
 
   private static long silence(PathMeasurement path) {
-    return Math.max(path.heartbeats().longestSilenceNanos(), path.appends().longestSilenceNanos());
+    return Math.max(
+        path.tcp().heartbeats().longestSilenceNanos(), path.tcp().appends().longestSilenceNanos());
   }
 
   private String late(String what, StreamResult stream) {

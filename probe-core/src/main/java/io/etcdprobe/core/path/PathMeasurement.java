@@ -17,22 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param address the address that was probed, or the name if nothing was reached by it
  * @param start when it began, by the prober's time of day
  * @param elapsedNanos how long it took
- * @param failure why nothing could be measured, empty if it was measured
- * @param lookup name resolution
- * @param ports the ports that were tried; the first one is the peer port
- * @param up datagrams from the prober
- * @param down answers to the prober
- * @param roundTrip round trips of the datagrams, without the time that the other side took
- * @param heartbeats small messages over TCP, one each heartbeat interval
- * @param appends messages of 1 byte to 16 KiB over TCP
- * @param tcpRoundTrip from when one of the small messages was due to its answer; only of those that
- *     were answered
- * @param mtuUp largest packet from the prober
- * @param mtuDown largest packet to the prober
- * @param requestUp a request of etcd's largest size from the prober
- * @param requestDown the same to the prober
- * @param bulkUp as many bytes as passed in some seconds from the prober
- * @param bulkDown the same to the prober
+ * @param reachability whether the name was resolved and the ports were reached
+ * @param udp datagrams and their answers
+ * @param tcp the two streams of messages
+ * @param capacity the largest packets, large requests and bandwidth, each way
  * @param clock the other side's clock, null if it is unknown
  * @param near the prober's host
  * @param far the other host
@@ -45,25 +33,43 @@ public record PathMeasurement(
     String address,
     Instant start,
     long elapsedNanos,
-    String failure,
-    Lookup lookup,
-    List<PortCheck> ports,
-    OneWay up,
-    OneWay down,
-    LatencyProfile roundTrip,
-    StreamResult heartbeats,
-    StreamResult appends,
-    LatencyProfile tcpRoundTrip,
-    PathMtu mtuUp,
-    PathMtu mtuDown,
-    Transfer requestUp,
-    Transfer requestDown,
-    Transfer bulkUp,
-    Transfer bulkDown,
+    Reachability reachability,
+    UdpFigures udp,
+    TcpFigures tcp,
+    PathRecord.Capacity capacity,
     @Nullable ClockOffset clock,
     HostLoad near,
     HostLoad far,
     String notesLost) {
+
+  /**
+   * Datagrams and their answers.
+   *
+   * @param up datagrams from the prober
+   * @param down answers to the prober
+   * @param roundTrip round trips of the datagrams, without the time that the other side took
+   */
+  public record UdpFigures(OneWay up, OneWay down, LatencyProfile roundTrip) {}
+
+  /**
+   * The two streams of messages.
+   *
+   * @param heartbeats small messages over TCP, one each heartbeat interval
+   * @param appends messages of 1 byte to 16 KiB over TCP
+   * @param roundTrip from when one of the small messages was due to its answer; only of those that
+   *     were answered
+   */
+  public record TcpFigures(
+      StreamResult heartbeats, StreamResult appends, LatencyProfile roundTrip) {}
+
+  /**
+   * Whether the name was resolved and the ports were reached.
+   *
+   * @param failure why nothing could be measured, empty if it was measured
+   * @param lookup name resolution
+   * @param ports the ports that were tried; the first one is the peer port
+   */
+  public record Reachability(String failure, Lookup lookup, List<PortCheck> ports) {}
 
   /**
    * Evaluates a record.
@@ -86,21 +92,13 @@ public record PathMeasurement(
         path.address(),
         Instant.ofEpochMilli(path.startEpochMillis()),
         path.elapsedNanos(),
-        path.failure(),
-        path.lookup(),
-        List.copyOf(path.ports()),
-        OneWay.up(udp),
-        OneWay.down(udp),
-        LatencyProfile.of(roundTrip, 0),
-        StreamResult.of(path.heartbeats(), timing),
-        StreamResult.of(path.appends(), timing),
-        StreamResult.roundTrip(path.heartbeats()),
-        path.mtuUp(),
-        path.mtuDown(),
-        path.requestUp(),
-        path.requestDown(),
-        path.bulkUp(),
-        path.bulkDown(),
+        new Reachability(path.failure(), path.lookup(), List.copyOf(path.ports())),
+        new UdpFigures(OneWay.up(udp), OneWay.down(udp), LatencyProfile.of(roundTrip, 0)),
+        new TcpFigures(
+            StreamResult.of(path.heartbeats(), timing),
+            StreamResult.of(path.appends(), timing),
+            StreamResult.roundTrip(path.heartbeats())),
+        path.capacity(),
         ClockOffset.of(udp),
         path.near(),
         path.far(),
@@ -109,19 +107,19 @@ public record PathMeasurement(
 
   /** Whether the path was measured at all. */
   public boolean measured() {
-    return failure.isEmpty();
+    return reachability.failure().isEmpty();
   }
 
   /** Whether any datagram was answered. */
   public boolean datagramsPass() {
-    return roundTrip.count() > 0;
+    return udp.roundTrip().count() > 0;
   }
 
   /**
    * Round trips of datagrams, or those of small messages over TCP if nothing is known of datagrams.
    */
   public LatencyProfile roundTrips() {
-    return datagramsPass() ? roundTrip : tcpRoundTrip;
+    return datagramsPass() ? udp.roundTrip() : tcp.roundTrip();
   }
 
   /** The longest wake-up delay of the prober on either side, nanoseconds. */
@@ -137,10 +135,10 @@ public record PathMeasurement(
   /** Whether all datagrams were answered and large requests got through. */
   boolean nothingWasLost() {
     return datagramsPass()
-        && up.lost() == 0
-        && down.lost() == 0
-        && requestUp.complete()
-        && requestDown.complete();
+        && udp.up().lost() == 0
+        && udp.down().lost() == 0
+        && capacity.requestUp().complete()
+        && capacity.requestDown().complete();
   }
 
   /**

@@ -14,12 +14,7 @@ import java.util.List;
  * @param udp the stream of datagrams, without datagrams if there was none
  * @param heartbeats small messages, one each heartbeat interval
  * @param appends messages of 1 byte to 16 KiB
- * @param mtuUp largest packet from the prober
- * @param mtuDown largest packet to the prober
- * @param requestUp a request of etcd's largest size from the prober
- * @param requestDown the same to the prober
- * @param bulkUp as many bytes as passed in some seconds from the prober
- * @param bulkDown the same to the prober
+ * @param capacity the largest packets, large requests and bandwidth, each way
  * @param near the prober's host
  * @param far the other host
  * @param notesLost why the other side's records are missing, empty if they are not. Without them,
@@ -35,15 +30,28 @@ public record PathRecord(
     UdpTrace udp,
     StreamTrace heartbeats,
     StreamTrace appends,
-    PathMtu mtuUp,
-    PathMtu mtuDown,
-    Transfer requestUp,
-    Transfer requestDown,
-    Transfer bulkUp,
-    Transfer bulkDown,
+    Capacity capacity,
     HostLoad near,
     HostLoad far,
     String notesLost) {
+
+  /**
+   * The largest packets, large requests and bandwidth, each way.
+   *
+   * @param mtuUp largest packet from the prober
+   * @param mtuDown largest packet to the prober
+   * @param requestUp a request of etcd's largest size from the prober
+   * @param requestDown the same to the prober
+   * @param bulkUp as many bytes as passed in some seconds from the prober
+   * @param bulkDown the same to the prober
+   */
+  public record Capacity(
+      PathMtu mtuUp,
+      PathMtu mtuDown,
+      Transfer requestUp,
+      Transfer requestDown,
+      Transfer bulkUp,
+      Transfer bulkDown) {}
 
   /** The record of a failed measurement. */
   public static PathRecord failed(
@@ -58,12 +66,13 @@ public record PathRecord(
         UdpTrace.NONE,
         StreamTrace.NONE,
         StreamTrace.NONE,
-        PathMtu.unknown(0),
-        PathMtu.unknown(0),
-        Transfer.NONE,
-        Transfer.NONE,
-        Transfer.NONE,
-        Transfer.NONE,
+        new Capacity(
+            PathMtu.unknown(0),
+            PathMtu.unknown(0),
+            Transfer.NONE,
+            Transfer.NONE,
+            Transfer.NONE,
+            Transfer.NONE),
         HostLoad.UNKNOWN,
         HostLoad.UNKNOWN,
         "");

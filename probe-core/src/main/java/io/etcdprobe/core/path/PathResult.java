@@ -1,5 +1,6 @@
 package io.etcdprobe.core.path;
 
+import io.etcdprobe.core.json.Unwrapped;
 import io.etcdprobe.core.limit.Status;
 import java.time.Instant;
 import java.util.List;
@@ -9,16 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The path from one member to one address of another. "Up" is the way from the member that probes,
  * "down" the way back.
  *
- * @param from the member that probed
- * @param to the member that was probed
- * @param address the address that was probed, or the name if nothing was reached by it
- * @param index which of the member's addresses it is, from 0
+ * @param ends the two ends of the path
  * @param status the worst status of its checks that counts
- * @param start when it began, UTC
- * @param elapsedNanos how long it took, nanoseconds
- * @param failure why nothing could be measured; null if it was measured
- * @param names name resolution
- * @param ports the ports that were tried; the first one is the peer port
+ * @param attempt when the path was probed, and whether the member was reached
  * @param udp datagrams and their answers
  * @param tcp two streams and two large requests
  * @param mtu the largest packets that pass
@@ -30,16 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param checks what was judged
  */
 public record PathResult(
-    String from,
-    String to,
-    String address,
-    int index,
+    @Unwrapped Ends ends,
     Status status,
-    Instant start,
-    long elapsedNanos,
-    @Nullable String failure,
-    Names names,
-    List<PortCheck> ports,
+    @Unwrapped ProbeAttempt attempt,
     DatagramResult udp,
     Connections tcp,
     Mtus mtu,
@@ -48,6 +35,38 @@ public record PathResult(
     @Nullable PairedDifference overFirstAddress,
     Hosts hosts,
     List<PathCheck> checks) {
+
+  /**
+   * The two ends of the path.
+   *
+   * @param from the member that probed
+   * @param to the member that was probed
+   * @param address the address that was probed, or the name if nothing was reached by it
+   * @param index which of the member's addresses it is, from 0
+   */
+  public record Ends(String from, String to, String address, int index) {}
+
+  /**
+   * When the path was probed, and whether the member was reached.
+   *
+   * @param start when it began, UTC
+   * @param elapsedNanos how long it took, nanoseconds
+   * @param failure why nothing could be measured; null if it was measured
+   * @param names name resolution
+   * @param ports the ports that were tried; the first one is the peer port
+   */
+  public record ProbeAttempt(
+      Instant start,
+      long elapsedNanos,
+      @Nullable String failure,
+      Names names,
+      List<PortCheck> ports) {
+
+    /** Copies the list. */
+    public ProbeAttempt {
+      ports = List.copyOf(ports);
+    }
+  }
 
   /**
    * Name resolution of the probed member.
@@ -121,36 +140,34 @@ public record PathResult(
    */
   public record Hosts(HostLoad from, HostLoad to) {}
 
-  /** Copies the lists. */
+  /** Copies the list. */
   public PathResult {
-    ports = List.copyOf(ports);
     checks = List.copyOf(checks);
   }
 
   static PathResult of(PairReport pair) {
     PathMeasurement path = pair.path();
     return new PathResult(
-        path.from(),
-        path.to(),
-        path.address(),
-        pair.index(),
+        new Ends(path.from(), path.to(), path.address(), pair.index()),
         pair.status(),
-        path.start(),
-        path.elapsedNanos(),
-        known(path.failure()),
-        new Names(
-            known(path.lookup().name()),
-            known(path.lookup().forwardNanos()),
-            known(path.lookup().reverseNanos())),
-        path.ports(),
+        new ProbeAttempt(
+            path.start(),
+            path.elapsedNanos(),
+            known(path.reachability().failure()),
+            new Names(
+                known(path.reachability().lookup().name()),
+                known(path.reachability().lookup().forwardNanos()),
+                known(path.reachability().lookup().reverseNanos())),
+            path.reachability().ports()),
         DatagramResult.of(path),
         new Connections(
-            path.heartbeats(),
-            path.appends(),
-            Request.of(path.requestUp()),
-            Request.of(path.requestDown())),
-        new Mtus(path.mtuUp(), path.mtuDown()),
-        new Bandwidth(Bandwidth.of(path.bulkUp()), Bandwidth.of(path.bulkDown())),
+            path.tcp().heartbeats(),
+            path.tcp().appends(),
+            Request.of(path.capacity().requestUp()),
+            Request.of(path.capacity().requestDown())),
+        new Mtus(path.capacity().mtuUp(), path.capacity().mtuDown()),
+        new Bandwidth(
+            Bandwidth.of(path.capacity().bulkUp()), Bandwidth.of(path.capacity().bulkDown())),
         path.clock(),
         pair.overFirst(),
         new Hosts(path.near(), path.far()),
@@ -167,12 +184,12 @@ public record PathResult(
 
   /** Whether the path was measured at all. */
   public boolean measured() {
-    return failure == null;
+    return attempt.failure() == null;
   }
 
   /** The member, and the address too if it is not its first one. */
   public String target() {
-    return index > 0 ? to + " (" + address + ")" : to;
+    return ends.index() > 0 ? ends.to() + " (" + ends.address() + ")" : ends.to();
   }
 
   /** The 99th percentile of the round trip, nanoseconds; null if no datagram came back. */

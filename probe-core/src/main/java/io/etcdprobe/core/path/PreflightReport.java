@@ -38,7 +38,7 @@ public record PreflightReport(
 
   /** The pairs that count. */
   public List<PathResult> deciding() {
-    return pairs.stream().filter(pair -> pair.index() == 0).toList();
+    return pairs.stream().filter(pair -> pair.ends().index() == 0).toList();
   }
 
   static Status status(List<PairReport> pairs, boolean complete) {
@@ -52,7 +52,7 @@ public record PreflightReport(
   public String ports() {
     return pairs.isEmpty()
         ? ""
-        : pairs.getFirst().ports().stream()
+        : pairs.getFirst().attempt().ports().stream()
             .map(port -> Integer.toString(port.port()))
             .collect(Collectors.joining(","));
   }
@@ -61,13 +61,13 @@ public record PreflightReport(
   public String addresses(String member) {
     String prober =
         pairs.stream()
-            .filter(pair -> pair.to().equals(member))
-            .map(PathResult::from)
+            .filter(pair -> pair.ends().to().equals(member))
+            .map(each -> each.ends().from())
             .findFirst()
             .orElse("");
     return pairs.stream()
-        .filter(pair -> pair.to().equals(member) && pair.from().equals(prober))
-        .map(PathResult::address)
+        .filter(pair -> pair.ends().to().equals(member) && pair.ends().from().equals(prober))
+        .map(each -> each.ends().address())
         .distinct()
         .collect(Collectors.joining("/"));
   }
@@ -75,7 +75,7 @@ public record PreflightReport(
   /** The members that probed each other; all of them if it was stopped before. */
   public List<List<String>> meshes() {
     MeshGroups meshes = new MeshGroups(members);
-    pairs.forEach(pair -> meshes.pair(pair.from(), pair.to()));
+    pairs.forEach(pair -> meshes.pair(pair.ends().from(), pair.ends().to()));
     return complete ? meshes.all() : List.of(members);
   }
 }

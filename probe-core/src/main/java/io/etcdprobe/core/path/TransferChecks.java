@@ -74,12 +74,13 @@ final class TransferChecks {
       }
     }
     if (reasons.isEmpty()) {
-      int least = Math.min(path.mtuUp().pathBytes(), path.mtuDown().pathBytes());
+      int least =
+          Math.min(path.capacity().mtuUp().pathBytes(), path.capacity().mtuDown().pathBytes());
       return PathCheck.pass(Name.MTU, "packets of " + least + " bytes pass both ways");
     }
     boolean unknown =
-        path.mtuUp().kind() == PathMtu.Kind.UNKNOWN
-            || path.mtuDown().kind() == PathMtu.Kind.UNKNOWN;
+        path.capacity().mtuUp().kind() == PathMtu.Kind.UNKNOWN
+            || path.capacity().mtuDown().kind() == PathMtu.Kind.UNKNOWN;
     Status status = hole ? FAIL : narrow ? WARN : unknown ? INCONCLUSIVE : PASS;
     return PathCheck.of(
         Name.MTU,
@@ -101,8 +102,8 @@ final class TransferChecks {
   }
 
   PathCheck bandwidth(PathMeasurement path) {
-    Transfer up = path.bulkUp();
-    Transfer down = path.bulkDown();
+    Transfer up = path.capacity().bulkUp();
+    Transfer down = path.capacity().bulkDown();
     for (PathDirection way : PathDirection.of(path)) {
       if (!way.request().complete() && way.mtu().kind() != PathMtu.Kind.SILENT) {
         return PathCheck.of(
@@ -156,7 +157,7 @@ final class TransferChecks {
 
   static PathCheck integrity(PathMeasurement path) {
     List<String> reasons = new ArrayList<>();
-    long corrupted = path.heartbeats().corrupted() + path.appends().corrupted();
+    long corrupted = path.tcp().heartbeats().corrupted() + path.tcp().appends().corrupted();
     if (corrupted > 0) {
       reasons.add(
           corrupted

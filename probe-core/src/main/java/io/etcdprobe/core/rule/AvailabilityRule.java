@@ -45,7 +45,7 @@ final class AvailabilityRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       RaftReading raft = Lookback.fresh(member.raft(), cluster.nowNanos());
       answered |= raft != null;
-      network |= raft != null && member.host().isEmpty(); // The local member needs none.
+      network |= raft != null && member.local().host().isEmpty(); // The local member needs none.
       led |= raft != null && raft.hasLeader();
     }
     for (MemberWindow member : cluster.members()) {
@@ -124,9 +124,9 @@ final class AvailabilityRule implements Rule {
         && lasting(member, cluster)
         && Lookback.last(member.status()) == null
         && Lookback.last(member.metrics()) == null
-        && Lookback.last(member.linearizable()) == null
-        && Lookback.last(member.serializable()) == null
-        && Lookback.last(member.puts()) == null
+        && Lookback.last(member.canary().linearizable()) == null
+        && Lookback.last(member.canary().serializable()) == null
+        && Lookback.last(member.canary().puts()) == null
         && error(member.status()) != null;
   }
 

@@ -163,11 +163,11 @@ final class DefragmentationRule implements Rule {
       MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
     long late = cluster.timing(member).heartbeatNanos();
     List<String> waiting = new ArrayList<>();
-    if (anyLate(member.serializable(), defragmentation, cluster, late)
-        || anyLate(member.linearizable(), defragmentation, cluster, late)) {
+    if (anyLate(member.canary().serializable(), defragmentation, cluster, late)
+        || anyLate(member.canary().linearizable(), defragmentation, cluster, late)) {
       waiting.add("reads");
     }
-    if (anyLate(member.puts(), defragmentation, cluster, late)) {
+    if (anyLate(member.canary().puts(), defragmentation, cluster, late)) {
       waiting.add("writes");
     }
     if (anyLate(member.status(), defragmentation, cluster, late)) {

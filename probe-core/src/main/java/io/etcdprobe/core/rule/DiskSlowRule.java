@@ -71,7 +71,7 @@ final class DiskSlowRule implements MemberRule {
     if (minute != null && surelyTooMany(minute)) {
       return slowTail(member, minute);
     }
-    DiskProbeReport probe = member.probe();
+    DiskProbeReport probe = member.local().probe();
     return probe != null && probe.latency().fsync().p99Interval().lowNanos() > PROBE_LIMIT_NANOS
         ? slowProbe(member, probe.latency().fsync())
         : null;
@@ -225,7 +225,8 @@ final class DiskSlowRule implements MemberRule {
   private static String device(MemberWindow member, ClusterWindow cluster) {
     HostReading.Device before = null;
     HostReading.Device after = null;
-    for (HostReading host : Lookback.answers(member.host(), cluster.nowNanos(), LONG_NANOS)) {
+    for (HostReading host :
+        Lookback.answers(member.local().host(), cluster.nowNanos(), LONG_NANOS)) {
       before = before == null ? host.device() : before;
       after = host.device();
     }

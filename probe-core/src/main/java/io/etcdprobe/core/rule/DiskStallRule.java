@@ -116,7 +116,7 @@ final class DiskStallRule implements Rule {
    * far.
    */
   private static double ofProbe(MemberWindow member, ClusterWindow cluster, SharedStalls shared) {
-    DiskProbeReport probe = member.probe();
+    DiskProbeReport probe = member.local().probe();
     if (probe == null) {
       return 0;
     }
@@ -163,7 +163,7 @@ final class DiskStallRule implements Rule {
     double failures =
         Lookback.growthOf(
             member, EtcdMetric.HEARTBEAT_SEND_FAILURES, cluster.nowNanos(), WINDOW_NANOS);
-    DiskProbeReport probe = member.probe();
+    DiskProbeReport probe = member.local().probe();
     boolean hangs = byProbe && probe != null && probe.underWayNanos() >= longest * 1e9;
     suspicions.add(
         Suspicion.of(member, Cause.DISK_STALL, scale.severity(stalls))

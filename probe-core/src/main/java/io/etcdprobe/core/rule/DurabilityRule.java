@@ -29,7 +29,7 @@ final class DurabilityRule implements MemberRule {
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, ClusterWindow cluster) {
     if (flagged(member)) {
-      String source = member.start() == null ? "/debug/vars" : "/proc";
+      String source = member.local().start() == null ? "/debug/vars" : "/proc";
       return suspicion(member, cluster, "it runs with --unsafe-no-fsync", source);
     }
     String seen = "it commits writes without any fdatasync of its WAL, as with --unsafe-no-fsync";
@@ -46,8 +46,8 @@ final class DurabilityRule implements MemberRule {
   }
 
   private static boolean flagged(MemberWindow member) {
-    if (member.start() != null) {
-      return member.start().unsafe();
+    if (member.local().start() != null) {
+      return member.local().start().unsafe();
     }
     RaftReading raft = Lookback.last(member.raft());
     return raft != null && raft.unsafe();

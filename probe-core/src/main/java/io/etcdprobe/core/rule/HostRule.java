@@ -68,7 +68,7 @@ final class HostRule implements MemberRule {
     ReadResult<HostReading> first = null;
     ReadResult<HostReading> last = null;
     for (ReadResult<HostReading> outcome :
-        Lookback.within(member.host(), cluster.nowNanos(), WINDOW_NANOS)) {
+        Lookback.within(member.local().host(), cluster.nowNanos(), WINDOW_NANOS)) {
       if (outcome.ok()) {
         first = first == null ? outcome : first;
         last = outcome;

@@ -139,7 +139,8 @@ final class LoadRule implements Rule {
             .toList();
     long from = readings.getFirst().endNanos();
     long to = readings.getLast().endNanos();
-    return Stream.of(member.puts(), member.linearizable(), member.serializable())
+    return Stream.of(
+            member.canary().puts(), member.canary().linearizable(), member.canary().serializable())
         .flatMap(List::stream)
         .filter(result -> result.endNanos() - from >= 0 && result.endNanos() - to <= 0)
         .filter(result -> result.error() != null && OURS.contains(result.error().kind()))

@@ -161,7 +161,7 @@ final class NetworkRule implements Rule {
 
   private static List<ReadResult<Long>> reads(MemberWindow member, ClusterWindow cluster) {
     return Lookback.within(
-        member.linearizable(),
+        member.canary().linearizable(),
         cluster.nowNanos(),
         Math.min(WINDOW_NANOS, settled(member, cluster)));
   }
@@ -169,7 +169,7 @@ final class NetworkRule implements Rule {
   /** The usual time of a read that needs no other member. */
   private static long alone(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<Long>> reads =
-        Lookback.within(member.serializable(), cluster.nowNanos(), WINDOW_NANOS);
+        Lookback.within(member.canary().serializable(), cluster.nowNanos(), WINDOW_NANOS);
     return reads.isEmpty() ? member.distanceNanos() : Lookback.median(reads);
   }
 
@@ -224,8 +224,9 @@ final class NetworkRule implements Rule {
   private static List<ReadResult<Long>> requests(MemberWindow member, ClusterWindow cluster) {
     long window = settled(member, cluster, LOSS_WINDOW_NANOS);
     List<ReadResult<Long>> requests =
-        new ArrayList<>(Lookback.within(member.linearizable(), cluster.nowNanos(), window));
-    requests.addAll(Lookback.within(member.puts(), cluster.nowNanos(), window));
+        new ArrayList<>(
+            Lookback.within(member.canary().linearizable(), cluster.nowNanos(), window));
+    requests.addAll(Lookback.within(member.canary().puts(), cluster.nowNanos(), window));
     return requests;
   }
 
@@ -235,7 +236,7 @@ final class NetworkRule implements Rule {
    */
   private static boolean lateAlone(MemberWindow member, long now) {
     long distance = member.distanceNanos();
-    return Lookback.within(member.serializable(), now, LOSS_WINDOW_NANOS).stream()
+    return Lookback.within(member.canary().serializable(), now, LOSS_WINDOW_NANOS).stream()
             .anyMatch(read -> Retransmissions.late(read, distance + RESENT_NANOS / 2))
         || Lookback.within(member.raft(), now, LOSS_WINDOW_NANOS).stream()
             .anyMatch(answer -> Retransmissions.late(answer, distance + RESENT_NANOS));
@@ -264,7 +265,7 @@ final class NetworkRule implements Rule {
 
   static long settled(MemberWindow member, ClusterWindow cluster, long longest) {
     long window = longest;
-    for (ReadResult<Long> read : member.linearizable()) {
+    for (ReadResult<Long> read : member.canary().linearizable()) {
       // A request without an answer means cut off or down, not a retransmission.
       if (!answered(read)) {
         window =
@@ -284,7 +285,7 @@ final class NetworkRule implements Rule {
       Cause cause,
       ClusterWindow cluster) {
     List<ReadResult<Long>> reads =
-        Lookback.within(seen.linearizable(), cluster.nowNanos(), WINDOW_NANOS);
+        Lookback.within(seen.canary().linearizable(), cluster.nowNanos(), WINDOW_NANOS);
     long median = Lookback.median(reads);
     long slowest =
         (cause == Cause.NETWORK_LOSS ? requests(seen, cluster) : reads)
@@ -301,7 +302,8 @@ final class NetworkRule implements Rule {
                 + (usual
                     ? ", as in all of the last "
                         + FigureText.nanos(
-                            cluster.nowNanos() - seen.linearizable().getFirst().startNanos())
+                            cluster.nowNanos()
+                                - seen.canary().linearizable().getFirst().startNanos())
                     : "")
                 + (!disksSeen
                     ? ""
@@ -335,7 +337,7 @@ final class NetworkRule implements Rule {
   private static boolean usual(
       MemberWindow seen, MemberWindow leader, long extra, ClusterWindow cluster) {
     long quickest =
-        seen.linearizable().stream()
+        seen.canary().linearizable().stream()
                 .filter(NetworkRule::answered)
                 .mapToLong(ReadResult::nanos)
                 .min()

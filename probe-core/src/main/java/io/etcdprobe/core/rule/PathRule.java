@@ -93,7 +93,7 @@ final class PathRule implements Rule {
     List<Suspicion> suspicions = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       Map<Trouble, List<PeerPath>> troubles = new EnumMap<>(Trouble.class);
-      for (PeerPath path : member.paths()) {
+      for (PeerPath path : member.local().paths()) {
         troubles
             .computeIfAbsent(error(path, member, cluster), absent -> new ArrayList<>())
             .add(path);
@@ -110,7 +110,7 @@ final class PathRule implements Rule {
   /** The member itself if all its paths have the fault; else each peer. */
   private static List<Faulty> faulty(
       List<PeerPath> bad, MemberWindow member, ClusterWindow cluster) {
-    if (bad.size() == 1 || bad.size() < member.paths().size()) {
+    if (bad.size() == 1 || bad.size() < member.local().paths().size()) {
       return bad.stream()
           .map(
               path -> {

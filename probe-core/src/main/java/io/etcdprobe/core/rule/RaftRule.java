@@ -90,22 +90,23 @@ final class RaftRule implements Rule {
   private static boolean hangsAlone(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     RaftReading raft = Lookback.fresh(member.raft(), now);
-    long hanging = Lookback.unanswered(member.linearizable(), now);
+    long hanging = Lookback.unanswered(member.canary().linearizable(), now);
     return raft != null
         && raft.hasLeader()
         && !raft.leads()
         && !member.learner()
         && hanging >= HANGS_NANOS
         && cluster.members().stream()
-            .filter(other -> !other.is(member) && !other.linearizable().isEmpty())
+            .filter(other -> !other.is(member) && !other.canary().linearizable().isEmpty())
             .anyMatch(
                 other ->
-                    Lookback.decided(other.linearizable(), now)
-                        && other.linearizable().getLast().startNanos() - (now - hanging) > 0);
+                    Lookback.decided(other.canary().linearizable(), now)
+                        && other.canary().linearizable().getLast().startNanos() - (now - hanging)
+                            > 0);
   }
 
   private static Suspicion answersNoReads(MemberWindow member, ClusterWindow cluster) {
-    double seconds = Lookback.unanswered(member.linearizable(), cluster.nowNanos()) / 1e9;
+    double seconds = Lookback.unanswered(member.canary().linearizable(), cluster.nowNanos()) / 1e9;
     return Suspicion.of(member, Cause.SLOW_REQUESTS, Severity.WARNING)
         .text(
             "reads through it have got no answer for "
@@ -215,8 +216,8 @@ final class RaftRule implements Rule {
     // Reads need the loop like writes, so hanging reads are enough if nothing is written.
     long hanging =
         Math.max(
-            Lookback.unanswered(leader.puts(), cluster.nowNanos()),
-            Lookback.unanswered(leader.linearizable(), cluster.nowNanos()));
+            Lookback.unanswered(leader.canary().puts(), cluster.nowNanos()),
+            Lookback.unanswered(leader.canary().linearizable(), cluster.nowNanos()));
     for (long change : cluster.leaderChangesNanos()) {
       hanging = Math.min(hanging, cluster.nowNanos() - change);
     }

@@ -161,18 +161,21 @@ final class RoundTripRule implements Rule {
   private static boolean slowLately(MemberWindow follower, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     long alone =
-        Lookback.median(Lookback.within(follower.serializable(), now, NetworkRule.WINDOW_NANOS));
+        Lookback.median(
+            Lookback.within(follower.canary().serializable(), now, NetworkRule.WINDOW_NANOS));
     double limit =
         Math.max(
             cluster.timing(follower).heartbeatNanos() / 2.0,
             NetworkRule.DISKS * 1e9 * NetworkRule.slowTenth(cluster, NetworkRule.WINDOW_NANOS)
                 + NetworkRule.TURNS * alone);
-    if (Lookback.within(follower.linearizable(), now, FALLEN_NANOS).stream()
+    if (Lookback.within(follower.canary().linearizable(), now, FALLEN_NANOS).stream()
         .anyMatch(read -> !NetworkRule.answered(read))) {
       return true;
     }
     return Lookback.within(
-                follower.linearizable(), now, NetworkRule.settled(follower, cluster, FALLEN_NANOS))
+                follower.canary().linearizable(),
+                now,
+                NetworkRule.settled(follower, cluster, FALLEN_NANOS))
             .stream()
             .filter(read -> NetworkRule.answered(read) && read.nanos() - alone >= limit)
             .count()
@@ -191,10 +194,11 @@ final class RoundTripRule implements Rule {
     long settled = NetworkRule.settled(follower, cluster);
     long now = cluster.nowNanos();
     List<ReadResult<Long>> reads =
-        Lookback.within(follower.linearizable(), now, Math.min(NetworkRule.WINDOW_NANOS, settled));
+        Lookback.within(
+            follower.canary().linearizable(), now, Math.min(NetworkRule.WINDOW_NANOS, settled));
     if (reads.size() < NetworkRule.ENOUGH) {
       // Reads are rare here.
-      reads = Lookback.within(follower.linearizable(), now, settled);
+      reads = Lookback.within(follower.canary().linearizable(), now, settled);
     }
     return reads.size() >= NetworkRule.ENOUGH
         && Lookback.median(reads) < cluster.timing(follower).heartbeatNanos() / 2;

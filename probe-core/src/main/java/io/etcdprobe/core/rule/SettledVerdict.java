@@ -62,17 +62,17 @@ public final class SettledVerdict {
                         && quickDisk(member, cluster)
                         && !stallsOften(member, cluster)
                         && !LoadRule.anyFailed(member, cluster)
-                        && member.paths().stream().allMatch(SettledVerdict::lossless));
+                        && member.local().paths().stream().allMatch(SettledVerdict::lossless));
   }
 
   private static boolean answered(MemberWindow member, boolean written) {
     return enough(member.raft(), ProcessorTimeRule.ENOUGH)
         && enough(member.metrics(), ClockRule.ENOUGH)
-        && enough(member.linearizable(), NetworkRule.ENOUGH)
-        && (!written || enough(member.puts(), NetworkRule.ENOUGH))
+        && enough(member.canary().linearizable(), NetworkRule.ENOUGH)
+        && (!written || enough(member.canary().puts(), NetworkRule.ENOUGH))
         // The others tell the same more often.
         && enough(member.status(), 1)
-        && enough(member.serializable(), 1);
+        && enough(member.canary().serializable(), 1);
   }
 
   private static <T> boolean enough(List<ReadResult<T>> results, int least) {
@@ -83,8 +83,8 @@ public final class SettledVerdict {
   private static boolean answersNow(MemberWindow member, boolean written, long since) {
     return member.raft().getLast().endNanos() - since >= 0
         && member.metrics().getLast().endNanos() - since >= 0
-        && member.linearizable().getLast().endNanos() - since >= 0
-        && (!written || member.puts().getLast().endNanos() - since >= 0);
+        && member.canary().linearizable().getLast().endNanos() - since >= 0
+        && (!written || member.canary().puts().getLast().endNanos() - since >= 0);
   }
 
   /**
@@ -94,11 +94,11 @@ public final class SettledVerdict {
   private static boolean inTime(MemberWindow member, ClusterWindow cluster) {
     long heartbeat = cluster.timing(member).heartbeatNanos();
     long own = 2 * cluster.ownDelayNanos();
-    long alone = Lookback.median(member.serializable());
+    long alone = Lookback.median(member.canary().serializable());
     return latest(member.raft(), quickest(member.raft()))
             < Math.max(own, ProcessorTimeRule.VERY_LATE_NANOS)
-        && latest(member.linearizable(), alone) < Math.max(own, heartbeat / 2)
-        && latest(member.puts(), alone) < Math.max(own, heartbeat / 2);
+        && latest(member.canary().linearizable(), alone) < Math.max(own, heartbeat / 2)
+        && latest(member.canary().puts(), alone) < Math.max(own, heartbeat / 2);
   }
 
   private static <T> long quickest(List<ReadResult<T>> results) {

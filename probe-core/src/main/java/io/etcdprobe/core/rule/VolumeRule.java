@@ -32,7 +32,7 @@ final class VolumeRule implements MemberRule {
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, ClusterWindow cluster) {
-    HostReading host = Lookback.fresh(member.host(), cluster.nowNanos());
+    HostReading host = Lookback.fresh(member.local().host(), cluster.nowNanos());
     if (host == null) {
       return null;
     }
@@ -104,7 +104,7 @@ final class VolumeRule implements MemberRule {
   private static @Nullable ReadResult<HostReading> before(
       MemberWindow member, ClusterWindow cluster, long age) {
     ReadResult<HostReading> found = null;
-    for (ReadResult<HostReading> outcome : member.host()) {
+    for (ReadResult<HostReading> outcome : member.local().host()) {
       if (outcome.ok() && cluster.nowNanos() - outcome.endNanos() >= age) {
         found = outcome;
       }

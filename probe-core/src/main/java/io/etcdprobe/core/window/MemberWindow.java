@@ -29,14 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param live whether {@code raft} is from {@code /debug/vars}. If the member does not serve that,
  *     {@code raft} is made from {@code status}, which may wait for other work
  * @param health {@code /health}
- * @param puts canary writes through this member
- * @param linearizable reads through this member that need the quorum
- * @param serializable reads, answered by this member alone
+ * @param canary writes and reads of the canary key
  * @param stalls its stalls of the last day that took longer than a heartbeat interval
- * @param host readings of its machine, for the local member only
- * @param paths its paths to its peers by the kernel's figures, for the local member only
- * @param probe the low-rate probe's report on its volume, for the local member only, else null
- * @param start its start options, for the local member only, else null
+ * @param local what can be read only on the member's machine
  * @param sizes of its database since its process started, for {@link QuotaForecast}
  */
 public record MemberWindow(
@@ -50,15 +45,51 @@ public record MemberWindow(
     List<ReadResult<RaftReading>> raft,
     boolean live,
     List<ReadResult<HealthReading>> health,
-    List<ReadResult<Long>> puts,
-    List<ReadResult<Long>> linearizable,
-    List<ReadResult<Long>> serializable,
+    CanaryResults canary,
     List<WalStall> stalls,
-    List<ReadResult<HostReading>> host,
-    List<PeerPath> paths,
-    @Nullable DiskProbeReport probe,
-    @Nullable FlagsReading start,
+    LocalReadings local,
     List<DatabaseSize> sizes) {
+
+  /**
+   * Writes and reads of the canary key.
+   *
+   * @param puts canary writes through this member
+   * @param linearizable reads through this member that need the quorum
+   * @param serializable reads, answered by this member alone
+   */
+  public record CanaryResults(
+      List<ReadResult<Long>> puts,
+      List<ReadResult<Long>> linearizable,
+      List<ReadResult<Long>> serializable) {
+
+    /** Copies the lists. */
+    public CanaryResults {
+      puts = List.copyOf(puts);
+      linearizable = List.copyOf(linearizable);
+      serializable = List.copyOf(serializable);
+    }
+  }
+
+  /**
+   * What can be read only on the member's machine.
+   *
+   * @param host readings of its machine, for the local member only
+   * @param paths its paths to its peers by the kernel's figures, for the local member only
+   * @param probe the low-rate probe's report on its volume, for the local member only, else null
+   * @param start its start options, for the local member only, else null
+   */
+  public record LocalReadings(
+      List<ReadResult<HostReading>> host,
+      List<PeerPath> paths,
+      @Nullable DiskProbeReport probe,
+      @Nullable FlagsReading start) {
+
+    /** Copies the lists. */
+    public LocalReadings {
+      host = List.copyOf(host);
+      paths = List.copyOf(paths);
+    }
+  }
 
   /** Takes copies of the lists. */
   public MemberWindow {
@@ -66,19 +97,14 @@ public record MemberWindow(
     metrics = List.copyOf(metrics);
     raft = List.copyOf(raft);
     health = List.copyOf(health);
-    puts = List.copyOf(puts);
-    linearizable = List.copyOf(linearizable);
-    serializable = List.copyOf(serializable);
     stalls = List.copyOf(stalls);
-    host = List.copyOf(host);
-    paths = List.copyOf(paths);
     sizes = List.copyOf(sizes);
   }
 
   /** The timing in its start options; null if unknown. */
   public @Nullable ElectionTiming timing() {
-    if (start != null && start.timing() != null) {
-      return start.timing();
+    if (local.start() != null && local.start().timing() != null) {
+      return local.start().timing();
     }
     RaftReading last = Lookback.last(raft);
     return last == null ? null : last.timing();
@@ -89,7 +115,7 @@ public record MemberWindow(
    * is about the round trip between the member and the probe, which may be on another continent.
    */
   public long distanceNanos() {
-    return Stream.of(raft, serializable)
+    return Stream.of(raft, canary.serializable())
         .flatMap(List::stream)
         .filter(ReadResult::ok)
         .mapToLong(ReadResult::nanos)
@@ -102,7 +128,7 @@ public record MemberWindow(
    * two answers, or a low-rate probe.
    */
   public boolean diskSeen() {
-    if (probe != null && probe.samples() > 0) {
+    if (local.probe() != null && local.probe().samples() > 0) {
       return true;
     }
     for (ReadResult<MetricsReading> outcome :

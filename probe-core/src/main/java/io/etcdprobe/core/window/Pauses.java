@@ -70,7 +70,7 @@ public final class Pauses {
     this.cluster = cluster;
     this.requests = ResponseTimes.of(member);
     this.scale = StallSeverity.of(member, cluster);
-    this.beside = !member.host().isEmpty() || member.probe() != null;
+    this.beside = !member.local().host().isEmpty() || member.local().probe() != null;
   }
 
   /** The pauses of the last {@code nanos} that count on the scale of stalls, oldest first. */

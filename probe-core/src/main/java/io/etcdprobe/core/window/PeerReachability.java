@@ -77,8 +77,8 @@ public enum PeerReachability {
 
   private static boolean quorumWorks(ClusterWindow cluster, long since) {
     for (MemberWindow member : cluster.members()) {
-      if (answeredSince(member.puts(), since, cluster.nowNanos())
-          || answeredSince(member.linearizable(), since, cluster.nowNanos())) {
+      if (answeredSince(member.canary().puts(), since, cluster.nowNanos())
+          || answeredSince(member.canary().linearizable(), since, cluster.nowNanos())) {
         return true;
       }
     }

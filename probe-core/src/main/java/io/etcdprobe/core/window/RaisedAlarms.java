@@ -68,12 +68,13 @@ public final class RaisedAlarms {
   /** Whether a write was accepted after the status, which is requested rarely. */
   private static boolean writes(ClusterWindow window, ReadResult<StatusReading> status) {
     return window.members().stream()
-        .flatMap(member -> member.puts().stream())
+        .flatMap(member -> member.canary().puts().stream())
         .anyMatch(put -> put.ok() && put.startNanos() - status.endNanos() > 0);
   }
 
   private static boolean isFull(MemberWindow member, ClusterWindow window) {
-    ReadResult<Long> last = member.puts().isEmpty() ? null : member.puts().getLast();
+    ReadResult<Long> last =
+        member.canary().puts().isEmpty() ? null : member.canary().puts().getLast();
     ReadError error = last == null ? null : last.error();
     return last != null
         && error != null

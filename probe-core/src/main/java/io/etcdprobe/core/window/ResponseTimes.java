@@ -56,9 +56,9 @@ final class ResponseTimes {
     }
     add(member.metrics(), Connection.METRICS, true, requests);
     add(member.status(), Connection.GRPC, true, requests);
-    add(member.serializable(), Connection.GRPC, false, requests);
-    add(member.linearizable(), Connection.GRPC, false, requests);
-    add(member.puts(), Connection.GRPC, false, requests);
+    add(member.canary().serializable(), Connection.GRPC, false, requests);
+    add(member.canary().linearizable(), Connection.GRPC, false, requests);
+    add(member.canary().puts(), Connection.GRPC, false, requests);
     requests.sort(
         Comparator.comparingLong(Request::endNanos).thenComparingLong(Request::startNanos));
     return requests;

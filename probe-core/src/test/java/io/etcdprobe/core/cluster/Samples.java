@@ -532,14 +532,9 @@ public final class Samples {
         raft,
         true,
         List.of(),
-        puts,
-        linearizable,
-        serializable,
+        new MemberWindow.CanaryResults(puts, linearizable, serializable),
         stalls,
-        host,
-        PeerPath.of(peers, now),
-        probe,
-        null,
+        new MemberWindow.LocalReadings(host, PeerPath.of(peers, now), probe, null),
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
   }
 

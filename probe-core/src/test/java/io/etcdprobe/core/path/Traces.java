@@ -118,12 +118,7 @@ final class Traces {
           udp,
           beats,
           appends,
-          up,
-          down,
-          requestUp,
-          requestDown,
-          bulk,
-          bulk,
+          new PathRecord.Capacity(up, down, requestUp, requestDown, bulk, bulk),
           near,
           far,
           notesLost);

@@ -39,9 +39,9 @@ public record ProbeResult(
     return new ProbeResult(
         from,
         from + report.workload().measuredNanos(),
-        report.workload().proposals(),
-        report.workload().batches(),
-        report.workload().writtenBytes(),
+        report.workload().counts().proposals(),
+        report.workload().counts().batches(),
+        report.workload().counts().writtenBytes(),
         latency);
   }
 
