@@ -12,6 +12,7 @@ final class LoopRunner {
 
   private final boolean rotates;
   private volatile @Nullable ThreadRotation rotation;
+  private volatile long runDelayNanos = -1;
 
   /**
    * @param rotates whether the loops change threads; else they run on the calling one
@@ -31,6 +32,19 @@ final class LoopRunner {
     return threads.run(target, nanos, count);
   }
 
+  /** Like {@link #run}, and keeps the loop's {@link #runDelayNanos()}. */
+  long measure(MeasuredLoop loop, PhaseRecorders target, long nanos, long count)
+      throws PosixException, InterruptedException {
+    long before = RunDelay.ofThisThread();
+    long elapsed = run(loop, target, nanos, count);
+    long after = RunDelay.ofThisThread();
+    if (before >= 0 && after >= 0) {
+      ThreadRotation threads = rotation;
+      runDelayNanos = threads == null ? after - before : threads.runDelayNanos();
+    }
+    return elapsed;
+  }
+
   /** Wakes the threads that a loop changes between. */
   void wake() {
     ThreadRotation threads = rotation;
@@ -40,16 +54,10 @@ final class LoopRunner {
   }
 
   /**
-   * How long the last loop's threads were ready but had no processor, nanoseconds; -1 if the kernel
-   * does not count it.
-   *
-   * @param before {@link RunDelay} of the calling thread before that loop
+   * Time in which the measuring threads were ready to run but waited for a processor, nanoseconds;
+   * -1 if the kernel does not report it.
    */
-  long runDelayNanos(long before) {
-    long after = RunDelay.ofThisThread();
-    ThreadRotation threads = rotation;
-    return before < 0 || after < 0
-        ? -1
-        : threads == null ? after - before : threads.runDelayNanos();
+  long runDelayNanos() {
+    return runDelayNanos;
   }
 }

@@ -45,7 +45,7 @@ final class MeasuredRun {
   private final @Nullable WriteCounter writes;
   final VerdictCheck check;
   private final @Nullable CommitLoop commits;
-  private final LoopRunner runner;
+  final LoopRunner runner;
   private final Thread thread;
   private volatile @Nullable PosixException failure;
   private volatile @Nullable Throwable defect;
@@ -55,7 +55,6 @@ final class MeasuredRun {
   private volatile long measuredNanos;
   private volatile long warmupNanos;
   private volatile long writtenBefore;
-  private volatile long runDelayNanos = -1;
   private volatile Instant start = Instant.EPOCH;
   private volatile long startNanos;
   private boolean abandoned;
@@ -199,9 +198,7 @@ final class MeasuredRun {
       System.gc();
       workload.beginMeasuring(options);
       beginMeasuring();
-      long delayBefore = RunDelay.ofThisThread();
-      measuredNanos = runner.run(loop, recorders, options.durationNanos(), options.count());
-      runDelayNanos = runner.runDelayNanos(delayBefore);
+      measuredNanos = runner.measure(loop, recorders, options.durationNanos(), options.count());
     } catch (PosixException failed) {
       failure = failed;
       measuredNanos = measuring ? System.nanoTime() - startNanos : 0;
@@ -336,14 +333,6 @@ final class MeasuredRun {
 
   long warmupNanos() {
     return warmupNanos;
-  }
-
-  /**
-   * Time in which the measuring threads were ready to run but waited for a processor; -1 if the
-   * kernel does not report it.
-   */
-  long runDelayNanos() {
-    return runDelayNanos;
   }
 
   long writtenBytes() {

@@ -71,7 +71,8 @@ final class ReportBuilder {
     this.writtenBytes = ended.writtenBytes();
     this.throttled = noise.throttledRatio();
     this.host =
-        noise.finish(writtenBytes, ended.runDelayNanos(), ended.slowest, outlierNanos(fsync()));
+        noise.finish(
+            writtenBytes, ended.runner.runDelayNanos(), ended.slowest, outlierNanos(fsync()));
   }
 
   /** Adds a warning from the run. */
@@ -95,7 +96,7 @@ final class ReportBuilder {
       Workload workload, @Nullable SequentialIops writes, @Nullable PosixException failure) {
     LatencyProfile fsync = fsync();
     addMeasuredWarnings(workload, fsync);
-    addCpuWarning(ended.runDelayNanos(), profiles);
+    addCpuWarning(ended.runner.runDelayNanos(), profiles);
     addUnseenWriters();
     List<Stall> stalls = stalls();
     DiskEvidence evidence =
