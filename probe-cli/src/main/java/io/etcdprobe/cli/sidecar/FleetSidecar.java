@@ -54,7 +54,7 @@ final class FleetSidecar implements AutoCloseable {
   private final FleetFiles files;
   private final ProbeTargets targets;
   private final Fleet fleet;
-  private final EvaluationTimer evaluationTimer = new EvaluationTimer(System::nanoTime);
+  private final ServiceLoop loop = new ServiceLoop();
 
   private final HeapTrim heap = HeapTrim.ofMany();
 
@@ -64,8 +64,7 @@ final class FleetSidecar implements AutoCloseable {
   private @Nullable SidecarListener listener;
   private volatile FleetPlan plan;
   private List<String> faults = List.of();
-  private volatile boolean stopping;
-  private volatile boolean reload;
+  private long steps;
 
   private FleetSidecar(
       SidecarOptions options,
@@ -197,7 +196,7 @@ final class FleetSidecar implements AutoCloseable {
 
   /** Runs until a signal ends it. */
   void run() throws InterruptedException {
-    StopSignals.handleService(this::requestStop, this::requestReload, () -> {});
+    StopSignals.handleService(loop::requestStop, loop::requestReload, () -> {});
     log.say(
         "start",
         "version "
@@ -209,37 +208,27 @@ final class FleetSidecar implements AutoCloseable {
             + " of "
             + options.fleet().clusters()
             + (listener == null ? "" : "; " + listener.state()));
-    for (int second = 1; !stopping; second++) {
-      try {
-        look(second);
-      } catch (RuntimeException defect) {
-        log.say("defect", "defect in etcd-probe, please report it: " + defect);
-      }
-      log.tick();
-      evaluationTimer.await(SECOND_NANOS);
-    }
-    log.say("end", "ending");
+    loop.run(this::look, () -> SECOND_NANOS, log, heap);
   }
 
-  private void look(int second) {
-    if (reload || (second % LOOK_AT_FILES == 0 && files.changed())) {
+  private void look(boolean reload) {
+    boolean filesDue = ++steps % LOOK_AT_FILES == 0;
+    if (reload || (filesDue && files.changed())) {
       if (reload) {
         events.reopen();
       }
-      reload = false;
       readAgain();
     }
     if (listener != null) {
       listener.tell(log);
     }
-    if (second % LOOK_AT_FILES == 0) {
+    if (filesDue) {
       targets.forget();
       reported
           .keySet()
           .retainAll(
               everything().clusters().stream().map(ClusterState::name).collect(Collectors.toSet()));
     }
-    heap.look();
   }
 
   private void readAgain() {
@@ -252,16 +241,6 @@ final class FleetSidecar implements AutoCloseable {
     } catch (UsageException refused) {
       log.say("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
     }
-  }
-
-  private void requestStop() {
-    stopping = true;
-    evaluationTimer.wake();
-  }
-
-  private void requestReload() {
-    reload = true;
-    evaluationTimer.wake();
   }
 
   /** Tells what changed in a cluster. Called on one thread for each cluster. */

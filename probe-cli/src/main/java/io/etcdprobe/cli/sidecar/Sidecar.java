@@ -56,11 +56,9 @@ public final class Sidecar implements AutoCloseable {
   private final SidecarMetrics metrics;
   private final String version = Version.number();
   private final String revision = Version.revision();
-  private final EvaluationTimer evaluationTimer = new EvaluationTimer(System::nanoTime);
+  private final ServiceLoop loop = new ServiceLoop();
   private final Thread end = Thread.ofPlatform().daemon().name("end").unstarted(Sidecar::endLate);
   private final SidecarComponents components;
-  private volatile boolean stopping;
-  private volatile boolean reload;
   private volatile @Nullable SidecarReport latest;
   private Settings settings;
 
@@ -70,7 +68,7 @@ public final class Sidecar implements AutoCloseable {
     this.settings = settings;
     metrics = new SidecarMetrics(options.cluster().timing().timing());
     try {
-      components = new SidecarComponents(options, log, metrics, pauses, evaluationTimer);
+      components = new SidecarComponents(options, log, metrics, pauses, loop.timer);
     } catch (UsageException | RuntimeException refused) {
       pauses.close();
       throw refused;
@@ -101,27 +99,17 @@ public final class Sidecar implements AutoCloseable {
   public void run() throws InterruptedException {
     // Signals are handled before anything starts, so that nothing is left behind.
     StopSignals.handleService(
-        this::requestStop, this::requestReload, () -> components.host().machine().close());
+        this::requestStop, loop::requestReload, () -> components.host().machine().close());
     components.start();
     log.say("start", started());
     logListener();
     StartCache.complaint().ifPresent(warning -> log.say("cache", warning));
     warnOfExposure();
-    while (!stopping) {
-      try {
-        if (reload) {
-          reload = false;
-          reload();
-        }
-        look();
-      } catch (RuntimeException defect) {
-        log.say("defect", "defect in etcd-probe, please report it: " + defect);
-      }
-      log.tick();
-      heap.look();
-      evaluationTimer.await(components.cluster().watch().ease() ? QUIET_NANOS : SECOND_NANOS);
-    }
-    log.say("end", "ending");
+    loop.run(
+        this::look,
+        () -> components.cluster().watch().ease() ? QUIET_NANOS : SECOND_NANOS,
+        log,
+        heap);
   }
 
   /** The address where it listens, {@code 127.0.0.1:9579}; empty if it does not listen. */
@@ -137,8 +125,7 @@ public final class Sidecar implements AutoCloseable {
 
   /** Ends the run. If a file system delays closing, it also ends the process. */
   public void requestStop() {
-    stopping = true;
-    evaluationTimer.wake();
+    loop.requestStop();
     end.start();
   }
 
@@ -149,11 +136,6 @@ public final class Sidecar implements AutoCloseable {
     } catch (InterruptedException closed) {
       // Everything was closed in time.
     }
-  }
-
-  private void requestReload() {
-    reload = true;
-    evaluationTimer.wake();
   }
 
   private String started() {
@@ -196,7 +178,10 @@ public final class Sidecar implements AutoCloseable {
                     .ifPresent(warning -> log.say("exposure " + secret.setting(), warning)));
   }
 
-  private void look() {
+  private void look(boolean reload) {
+    if (reload) {
+      reload();
+    }
     components.watchWhenPossible();
     WatchedCluster cluster = components.cluster();
     LocalHost host = components.host();

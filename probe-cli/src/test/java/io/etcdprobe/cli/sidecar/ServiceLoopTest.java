@@ -1,0 +1,36 @@
+package io.etcdprobe.cli.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.common.HeapTrim;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ServiceLoopTest {
+  @Test
+  void shouldReloadOnceAndOutliveADefect() throws InterruptedException {
+    List<String> lines = new ArrayList<>();
+    List<Boolean> reloads = new ArrayList<>();
+    ServiceLoop loop = new ServiceLoop();
+
+    loop.run(
+        reload -> {
+          reloads.add(reload);
+          switch (reloads.size()) {
+            case 1 -> loop.requestReload();
+            case 2 -> throw new IllegalStateException("scripted");
+            default -> loop.requestStop();
+          }
+        },
+        () -> 0,
+        new NoticeLog(lines::add, () -> Instant.EPOCH, () -> 0),
+        HeapTrim.ofMany());
+
+    assertThat(reloads).containsExactly(false, true, false);
+    assertThat(lines).hasSize(2);
+    assertThat(lines.getFirst()).contains("defect in etcd-probe", "scripted");
+    assertThat(lines.getLast()).contains("ending");
+  }
+}
