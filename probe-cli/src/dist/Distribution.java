@@ -185,7 +185,7 @@ final class Distribution {
     }
   }
 
-  /** Gives every file the release's time, so that the archive does not tell when it was made. */
+  /** Gives every file the release's time, so that the archive does not show when it was made. */
   private void setTimes() throws IOException {
     try (Stream<Path> files = Files.walk(home)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -139,7 +139,7 @@ public final class SidecarReports {
 
   /** A report with another timing. */
   public static SidecarReport with(SidecarReport report, ElectionTiming timing) {
-    return RecordBuilder.from(report).with("timing", MemberTiming.told(timing)).build();
+    return RecordBuilder.from(report).with("timing", MemberTiming.configured(timing)).build();
   }
 
   /** A report with another watch. */

@@ -203,7 +203,7 @@ public final class WatchReports {
             "fsync-p99", 4 * MILLI),
         Map.of(),
         null,
-        MemberTiming.told(ElectionTiming.DEFAULT));
+        MemberTiming.configured(ElectionTiming.DEFAULT));
   }
 
   /** Two members of which nothing tells the timing, nor, of the first, the disk. */

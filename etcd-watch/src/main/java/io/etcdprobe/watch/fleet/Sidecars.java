@@ -122,7 +122,7 @@ final class Sidecars implements AutoCloseable {
   }
 
   /**
-   * The report with who used the members' machines, as far as their sidecars have answered.
+   * The report with the users of the members' machines, as far as their sidecars have answered.
    *
    * @param answered runs on another thread when there is a new answer
    */

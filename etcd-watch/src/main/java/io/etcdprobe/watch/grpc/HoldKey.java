@@ -57,8 +57,8 @@ public final class HoldKey implements AutoCloseable {
   }
 
   /**
-   * Takes the permission unless another holder or member has it. Who has it already, for the same
-   * member, gets the new time.
+   * Takes the permission unless another holder or member has it. A holder that has it already, for
+   * the same member, gets the new time.
    *
    * @param time until it ends by itself, whole seconds
    * @return the hold that is in force afterwards: the wanted one if it was taken

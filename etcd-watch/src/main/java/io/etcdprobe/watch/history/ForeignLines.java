@@ -52,7 +52,7 @@ final class ForeignLines {
   /** A client that has trouble with etcd repeats itself. */
   private static final long LINES_OF_CLIENTS = 100_000;
 
-  /** A line that says more of a client's trouble than one can read. */
+  /** A line that has more on a client's trouble than one can read. */
   private static final int LONGEST_COMPLAINT = 4_000;
 
   /**
@@ -113,7 +113,7 @@ final class ForeignLines {
     return true;
   }
 
-  /** Looks for what the kernel says of containers, and clients of their connections. */
+  /** Looks for the kernel's lines on containers, and clients' lines on their connections. */
   private void note(byte[] line, int from, int to, LogStreams streams, long number) {
     int task = ByteSearch.find(line, from, Math.min(to, from + PREFIX_BYTES), CONTAINER);
     int limit = task < 0 ? -1 : ByteSearch.find(line, task, to, LIMIT);

@@ -161,7 +161,7 @@ enum KnownMessage {
   /** rafthttp/http.go. */
   SNAPSHOT_RECEIVED(
       "received and saved database snapshot", "successfully received and saved database snapshot"),
-  /** etcdserver/apply.go until 3.5; since 3.6 only whoever asks for the health is told. */
+  /** etcdserver/apply.go until 3.5; since 3.6 it is only in the answer to a health check. */
   ALARM("alarm raised", "serving /health false due to an alarm", "alarm NOSPACE raised by peer "),
   /** wal/file_pipeline.go. */
   NO_SEGMENT(

@@ -158,7 +158,7 @@ final class LineFields {
   }
 
   /**
-   * What the request did that the line says was slow; empty if it names no key.
+   * What the line's slow request did; empty if it names no key.
    *
    * @param seconds how long it took
    */
@@ -240,8 +240,8 @@ final class LineFields {
   }
 
   /**
-   * Who wrote the line: the folder of zap's caller, or capnslog's package. Empty if it does not
-   * tell.
+   * The line's origin: the folder of zap's caller, or capnslog's package. Empty if it does not have
+   * one.
    */
   String writer() {
     byte[] bytes = shape.bytes();

@@ -61,7 +61,7 @@ public final class LogReader {
   /** The member that the last heading in the file names. */
   private String heading = "";
 
-  /** Whose the JSON is that is being read, as far as what stands before it says. */
+  /** The member of the JSON that is being read, by the prefix before it. */
   private String around = "";
 
   /**
@@ -315,7 +315,7 @@ public final class LogReader {
     return shape.ofEtcd();
   }
 
-  /** Whose the line is, as far as anything but its own words says; empty if nothing does. */
+  /** The line's member, by anything but its own words; empty if unknown. */
   private String writer() {
     String member = store.member().isEmpty() ? shape.member() : store.member();
     return member.isEmpty() ? heading : member;

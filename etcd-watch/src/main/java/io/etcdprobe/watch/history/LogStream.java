@@ -257,7 +257,7 @@ final class LogStream {
   /**
    * What it has on its member.
    *
-   * @param ambiguous whether another log has the same label, so that only the key tells them apart
+   * @param ambiguous whether another log has the same label, so that only the key separates them
    */
   SourceSummary summary(boolean ambiguous) {
     return new SourceSummary(

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the members apart that wrote the lines of all logs. */
+/** Distinguishes the members that wrote the lines of all logs. */
 final class LogStreams {
 
   /** Ends the key of events of lines that name no member, but stand near some that do. */
@@ -43,7 +43,7 @@ final class LogStreams {
   /** Members that wrote into the log before the one that does now. */
   private final Set<LogStream> left = new HashSet<>();
 
-  /** Logs in which the lines of several members alternate, and nothing before them tells whose. */
+  /** Logs in which the lines of several members alternate, and no prefix names the member. */
   private final Set<String> mixed = new HashSet<>();
 
   /** Sections that begin with lines that name no member, and the member that the next one names. */
@@ -78,7 +78,7 @@ final class LogStreams {
   }
 
   /**
-   * The member whose line it is, as far as the file's name and what stands before the line tell;
+   * The member whose line it is, as far as the file's name and what stands before the line show;
    * null if there are too many.
    */
   @Nullable LogStream of(String origin) {
@@ -124,7 +124,7 @@ final class LogStreams {
     return begun;
   }
 
-  /** The member with this identifier, which the line of another one may tell. */
+  /** The member with this identifier, which the line of another one may contain. */
   LogStream withId(LogStream stream, String id) {
     identified |= !id.isEmpty();
     if (id.length() < ID_DIGITS || stream.hasId(id)) {
@@ -133,7 +133,7 @@ final class LogStreams {
     return other(stream, id);
   }
 
-  /** The member with this name, which the line of another one may tell. */
+  /** The member with this name, which the line of another one may contain. */
   LogStream withName(LogStream stream, String member) {
     identified |= !member.isEmpty();
     return member.isEmpty() || stream.hasName(member) ? stream : other(stream, member);
@@ -159,7 +159,7 @@ final class LogStreams {
   }
 
   /**
-   * Tells a member under which key the events of its next line stand. If nothing before a line and
+   * Sets the key under which the events of a member's next line stand. If nothing before a line and
    * nothing in it names a member, it may be the next member's where the time goes back: there the
    * log of another one begins.
    */

@@ -38,7 +38,7 @@ final class MessageIndex {
             slot = (slot + 1) % SLOTS;
           }
           keys[slot] = key;
-          // The longest text that fits says the most.
+          // The longest text that fits is the most specific.
           list.sort(Comparator.comparingInt(entry -> -entry.text.length()));
           entries[slot] = list.toArray(Entry[]::new);
         });

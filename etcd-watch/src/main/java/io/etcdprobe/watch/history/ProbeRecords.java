@@ -32,7 +32,7 @@ final class ProbeRecords {
   private static final int PREFIX_BYTES = 600;
   private static final int MAX_MEMBERS = 256;
 
-  /** Characters of a sentence about those who used the disk. */
+  /** Characters of a sentence about the users of the disk. */
   private static final int QUOTED = 400;
 
   /** More clusters, or elections, come from garbage only. */
@@ -50,7 +50,7 @@ final class ProbeRecords {
   /** From when to when each member is named. */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  /** Who led last, by the names of the clusters in one file. */
+  /** The last leader, by the names of the clusters in one file. */
   private final Map<String, String> leaders = new HashMap<>();
 
   /** When each file had an election, by the names of the cluster and of the new leader. */

@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class ProcessLifetimes {
 
-  /** Of a log whose lines are in no order nothing can be said. */
+  /** Of a log whose lines are in no order nothing can be concluded. */
   private static final int MOST = 4_000;
 
   /** Some lines have only seconds, and so seem earlier than those before them. */
@@ -20,7 +20,7 @@ final class ProcessLifetimes {
   /** No line for this long may be a process that is gone. */
   private static final long PAUSE_NANOS = 300_000_000L;
 
-  /** From the first line of a process to the one that says so. */
+  /** From the first line of a process to the one that logs the start. */
   private static final long OPENING_NANOS = 10_000_000_000L;
 
   /**
@@ -59,7 +59,7 @@ final class ProcessLifetimes {
   /**
    * A process began.
    *
-   * @param at when it said so
+   * @param at when it logged that
    * @return when the one before it may have ended: at its last line, or just now if none is known
    */
   long began(long at) {

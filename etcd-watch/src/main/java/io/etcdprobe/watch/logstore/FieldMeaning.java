@@ -40,7 +40,7 @@ enum FieldMeaning {
           "original",
           "stringvalue");
 
-  /** Times at which something else happened to the line, or to who wrote it. */
+  /** Times at which something else happened to the line, or to its writer. */
   private static final List<String> OTHER_TIMES =
       List.of(
           "monotonic",

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the lines of logs in JSON of any shape: records one a line, one after the other over
  * several lines, in an array, or deep within the answer of a server. A record is an object of an
- * array, or one that stands alone. Whose its lines are may be said before or behind them. Use from
- * one thread.
+ * array, or one that stands alone. The member of its lines may be named before or behind them. Use
+ * from one thread.
  */
 public final class JsonExport {
 

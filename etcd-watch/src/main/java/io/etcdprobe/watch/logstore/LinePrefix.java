@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Whose a line is, as far as what stands before etcd's part of it says. Journald, syslog, {@code
- * kubectl logs --prefix}, stern, logcli, {@code docker compose logs}, {@code aws logs tail} and
- * others each write it in a way of their own. So every word counts that is neither a time nor a
- * number nor the same for all members.
+ * The member of a line, by the prefix before etcd's part of it. Journald, syslog, {@code kubectl
+ * logs --prefix}, stern, logcli, {@code docker compose logs}, {@code aws logs tail} and others each
+ * write it in a way of their own. So every word counts that is neither a time nor a number nor the
+ * same for all members.
  */
 public final class LinePrefix {
 

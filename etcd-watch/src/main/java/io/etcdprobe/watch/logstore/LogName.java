@@ -25,7 +25,7 @@ public record LogName(String key, String label) {
           "(?<=\\.log)\\.\\d{1,4}$|[-._]\\d{8}([-T_.]?\\d{4,6})?$"
               + "|[-._]\\d{4}-\\d{2}-\\d{2}([-T_]\\d{2}[-:]\\d{2}([-:]\\d{2}([.]\\d+)?)?)?Z?(?=(\\.log)?$)");
 
-  /** Kubernetes numbers the logs of a container's lives; collectors say which life it was. */
+  /** Kubernetes numbers the logs of a container's lives; collectors record which life it was. */
   private static final Pattern LIFE =
       Pattern.compile("(\\d+|current|previous)(\\.insecure)?\\.log");
 

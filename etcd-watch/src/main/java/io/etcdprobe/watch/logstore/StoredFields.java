@@ -215,7 +215,7 @@ final class StoredFields {
     ofEtcd |= inner.ofEtcd;
   }
 
-  /** Takes only the lines: whose they are must be said elsewhere in this record. */
+  /** Takes only the lines: their member must be named elsewhere in this record. */
   void takeLines(StoredFields inner) {
     for (Text each : inner.lines) {
       lines.add(
@@ -234,7 +234,7 @@ final class StoredFields {
     return known.getOrDefault(meaning, "");
   }
 
-  /** Who wrote the lines; empty if no field names them. */
+  /** The writer of the lines; empty if no field names it. */
   String member() {
     if (known.containsKey(FieldMeaning.POD)) {
       return known(FieldMeaning.POD);

@@ -19,7 +19,7 @@ public final class TarArchive {
   private static final int BLOCK = 512;
   private static final int MAGIC_AT = 257;
 
-  /** Names are shorter; what says to be longer is no archive. */
+  /** Names are shorter; a file with a longer one is no archive. */
   private static final int LONGEST_NAME = 1 << 16;
 
   private static final String CUT = "the archive ends within a file";

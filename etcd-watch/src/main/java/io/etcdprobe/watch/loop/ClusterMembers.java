@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster: which endpoints are watched, who is at each, who joins and who leaves.
- * Not thread-safe.
+ * The members of a cluster: which endpoints are watched, the member at each, and those that join or
+ * leave. Not thread-safe.
  */
 final class ClusterMembers {
 
@@ -68,8 +68,8 @@ final class ClusterMembers {
   }
 
   /**
-   * Recognises who is at each endpoint by the latest answers. Then it watches members that joined,
-   * and stops watching those that it found itself and that left.
+   * Recognises the member at each endpoint by the latest answers. Then it watches members that
+   * joined, and stops watching those that it found itself and that left.
    *
    * @param now of the monotonic clock, nanoseconds
    */
@@ -104,8 +104,8 @@ final class ClusterMembers {
 
   /**
    * The latest member list of the cluster, however old: one that is down is as large as before. A
-   * member that is cut off does not hear who joined or left, so its list counts only if there is no
-   * other.
+   * member that is cut off does not receive changes of the membership, so its list counts only if
+   * there is no other.
    *
    * @param led whether to use only lists of members that had a leader
    */

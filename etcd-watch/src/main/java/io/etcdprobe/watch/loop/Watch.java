@@ -206,7 +206,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Registers a task that wakes a caller who judges less often during {@link #quiet}.
+   * Registers a task that wakes a caller that judges less often during {@link #quiet}.
    *
    * @param waking quick, may run on any thread
    */

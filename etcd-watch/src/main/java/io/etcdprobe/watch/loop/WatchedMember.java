@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member at a watched endpoint: who it is, and what it has answered lately. Any thread may read
- * the answers. The identity belongs to the thread that evaluates the cluster.
+ * The member at a watched endpoint: its identity, and what it has answered lately. Any thread may
+ * read the answers. The identity belongs to the thread that evaluates the cluster.
  */
 final class WatchedMember {
 

@@ -41,7 +41,7 @@ public final class DebugVarsParser {
   private static final String COMMAND_LINE = "cmdline";
   private static final Set<String> WANTED = Set.of(RAFT_STATUS, COMMAND_LINE);
 
-  /** A command line as the page wrote it, and what it says. */
+  /** A command line as the page wrote it, and what was parsed from it. */
   private static final class CommandLine {
 
     static final CommandLine NONE = new CommandLine(new byte[0], List.of());

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 final class HistogramColumns {
 
-  /** The last bucket of etcd's histograms ends at 8.192 s. Who took longer is seldom missed. */
+  /** The last bucket of etcd's histograms ends at 8.192 s. A longer call is seldom missed. */
   private static final double LATE_ENOUGH = 4;
 
   private final TreeMap<Double, Column> buckets = new TreeMap<>();
@@ -27,7 +27,7 @@ final class HistogramColumns {
       try {
         buckets.put(SampleLine.number(series.le()), column);
       } catch (MalformedException strange) {
-        // The page says so when it is read.
+        // This is reported when the page is read.
       }
     }
   }

@@ -40,7 +40,7 @@ public final class MetricsDump {
   /** Processes of a large cluster, of which a few are etcd. */
   static final int MAX_PROCESSES = 50_000;
 
-  /** Labels that etcd itself writes. All others tell targets apart. */
+  /** Labels that etcd itself writes. All others distinguish targets. */
   private static final Set<String> ETCD_LABELS =
       Set.of("le", "To", "From", "Local", "Remote", "server_id", "server_version");
 

@@ -32,7 +32,7 @@ public final class MetricsParser {
   private final int remembered;
   private final AtomicReference<@Nullable SeriesCache> lent;
 
-  /** If pages come by the hundred: who reads a page now. Null if that may be several. */
+  /** If pages come by the hundred: held while one is read. Null if several may be read at once. */
   private final @Nullable ReentrantLock turns;
 
   /**

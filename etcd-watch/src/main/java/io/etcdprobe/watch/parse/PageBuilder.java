@@ -106,7 +106,7 @@ final class PageBuilder {
     List<Held<HistogramReading>> readings = new ArrayList<>();
     for (HistogramParts parts : allParts) {
       if (!parts.hasBuckets() && !"histogram".equals(types.get(family))) {
-        continue; // a summary that does not say so
+        continue; // a summary that is not declared as one
       }
       try {
         readings.add(new Held<>(parts.labels(), parts.reading()));

@@ -21,7 +21,7 @@ record SampleLine(String name, Map<String, String> labels, double value) {
 
   private static final String NO_NUMBER = "has no number where one should be";
 
-  /** The line breaks the format. The message says where, and reads well after "line N". */
+  /** The line breaks the format. The message has the place, and reads well after "line N". */
   static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -49,7 +49,7 @@ public final class ScrapedTarget {
       List.of("pod", "instance", "node", "nodename", "hostname", "host", "server");
 
   /**
-   * Names that do not tell members apart: pods that only pass scrapes on, as those of
+   * Names that do not distinguish members: pods that only pass scrapes on, as those of
    * rancher-monitoring do, and the address by which an agent on each host scrapes etcd.
    */
   private static final Pattern NO_NAME =

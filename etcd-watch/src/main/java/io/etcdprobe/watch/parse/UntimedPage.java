@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A page that was saved without its time ({@code curl .../metrics >> FILE}). A Go process tells
+ * A page that was saved without its time ({@code curl .../metrics >> FILE}). A Go process exports
  * when it collected its garbage last, and it does so at least every two minutes (runtime:
  * forcegcperiod). So the page is from that time, or up to two minutes later. If a part of a page
  * was saved, without that, it has no time, and there can be only one. A new page begins where a
@@ -72,7 +72,7 @@ final class UntimedPage {
     collected = UNKNOWN;
   }
 
-  /** Whether a page did not even tell when its process collected its garbage. */
+  /** Whether a page did not even show when its process collected its garbage. */
   boolean timeless() {
     return timeless;
   }

@@ -25,7 +25,7 @@ public final class QuietPeriod {
   public static final long NEVER = Long.MAX_VALUE;
 
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
-  private final AtomicReference<Set<String>> told = new AtomicReference<>(Set.of());
+  private final AtomicReference<Set<String>> known = new AtomicReference<>(Set.of());
   private final NanoClock clock;
   private final long afterNanos;
   private final @Nullable FullRateClusters attention;
@@ -127,7 +127,7 @@ public final class QuietPeriod {
       now.add(finding.member() + " " + finding.cause() + " " + finding.severity());
       worst = finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
     }
-    Set<String> before = told.getAndSet(now);
+    Set<String> before = known.getAndSet(now);
     if (worst != Severity.INFO || (attention == null && !before.containsAll(now))) {
       disturb(worst == Severity.CRITICAL);
     }

@@ -120,7 +120,7 @@ final class MtuSearch implements AutoCloseable {
       low = high;
       high = whole;
     }
-    return new PathMtu(interfaceMtu, low, reported ? PathMtu.Kind.TOLD : PathMtu.Kind.SILENT);
+    return new PathMtu(interfaceMtu, low, reported ? PathMtu.Kind.REPORTED : PathMtu.Kind.SILENT);
   }
 
   /** Whether a size that did not pass does so when it is tried more often. */

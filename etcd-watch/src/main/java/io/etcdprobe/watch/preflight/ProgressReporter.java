@@ -24,7 +24,7 @@ final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
 
   ProgressReporter(AuthenticatedConnection conversation) {
     this.conversation = conversation;
-    thread = Thread.ofVirtual().name("preflight-telling").start(this::run);
+    thread = Thread.ofVirtual().name("preflight-progress").start(this::run);
   }
 
   private void run() {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberClusters {
 
-  /** What tells clusters apart, the best first, if no label is named after them. */
-  private static final List<String> TELLING = List.of("namespace", "job", "service");
+  /** Labels that distinguish clusters, the best first, if no label is named after them. */
+  private static final List<String> PREFERRED = List.of("namespace", "job", "service");
 
   /**
    * So many scrapes of a leader between two of another leader show two clusters: a leader that lost
@@ -132,11 +132,11 @@ public final class MemberClusters {
     Set<String> names =
         new TreeSet<>(
             Comparator.comparing((String name) -> !isCluster(name))
-                .thenComparingInt(name -> TELLING.contains(name) ? TELLING.indexOf(name) : 99)
+                .thenComparingInt(name -> PREFERRED.contains(name) ? PREFERRED.indexOf(name) : 99)
                 .thenComparing(Comparator.naturalOrder()));
     clusters.forEach(cluster -> cluster.forEach(each -> names.addAll(each.labels().keySet())));
     return names.stream()
-        .filter(name -> tells(values(name)))
+        .filter(name -> distinguishes(values(name)))
         // A matcher for an absent label, such as cluster="", is harder to understand.
         .min(Comparator.comparing(name -> values(name).contains(Set.of(""))))
         .map(name -> matchers(name, "="))
@@ -144,7 +144,7 @@ public final class MemberClusters {
   }
 
   /** Whether each cluster has one value, and each another one. */
-  private static boolean tells(List<Set<String>> values) {
+  private static boolean distinguishes(List<Set<String>> values) {
     return values.stream().allMatch(each -> each.size() == 1)
         && new HashSet<>(values).size() == values.size();
   }

@@ -30,7 +30,7 @@ final class PrometheusFault {
       Pattern.compile(
           "(?i)too (many|much|large|long)|exceed|more than|max number|timed? ?out|deadline");
 
-  /** Mimir, Cortex and Loki say "no org id". */
+  /** Mimir, Cortex and Loki answer "no org id". */
   private static final Pattern TENANT = Pattern.compile("(?i)org ?id");
 
   private static final Pattern AMAZON =
@@ -38,7 +38,7 @@ final class PrometheusFault {
 
   private static final Pattern TITLE = Pattern.compile("(?is)<title[^>]*>(.*?)</title>");
 
-  /** VictoriaMetrics repeats the question before it says what is wrong with it. */
+  /** VictoriaMetrics repeats the question before the error. */
   private static final Pattern QUESTION = Pattern.compile("\\{__name__.*?\\}(\\[\\w+\\])?");
 
   private static final String USERS = "--token-file, or --user and --password-file";
@@ -61,12 +61,12 @@ final class PrometheusFault {
           redirected(location.startsWith("/") ? origin + location : location));
     }
     boolean page = text.startsWith("<");
-    String told = words(text);
-    String quoted = told.isEmpty() ? "" : " (" + told + ")";
-    if (status == 401 || status == 403 || (TENANT.matcher(told).find() && status >= 400)) {
-      return fault(server, Kind.FORBIDDEN, forbidden(server, status, told, quoted));
+    String message = words(text);
+    String quoted = message.isEmpty() ? "" : " (" + message + ")";
+    if (status == 401 || status == 403 || (TENANT.matcher(message).find() && status >= 400)) {
+      return fault(server, Kind.FORBIDDEN, forbidden(server, status, message, quoted));
     }
-    if (status == 413 || status == 429 || status > 500 || TOO_MUCH.matcher(told).find()) {
+    if (status == 413 || status == 429 || status > 500 || TOO_MUCH.matcher(message).find()) {
       return fault(
           server,
           Kind.UNAVAILABLE,
@@ -81,7 +81,7 @@ final class PrometheusFault {
           Kind.GARBAGE,
           "answers with a web page" + quoted + "; if that is a login, give " + USERS);
     }
-    if (page || told.isEmpty() || status == 404) {
+    if (page || message.isEmpty() || status == 404) {
       return fault(
           server,
           Kind.GARBAGE,
@@ -91,7 +91,7 @@ final class PrometheusFault {
               + ", not as a Prometheus does; give the URL before /api/v1, which ends in /prometheus"
               + " for Mimir and in /select/0/prometheus for VictoriaMetrics' vmselect");
     }
-    return fault(server, Kind.GARBAGE, told);
+    return fault(server, Kind.GARBAGE, message);
   }
 
   private static String redirected(String location) {
@@ -104,11 +104,12 @@ final class PrometheusFault {
             + USERS;
   }
 
-  private static String forbidden(PrometheusServer server, int status, String told, String quoted) {
-    if (TENANT.matcher(told).find()) {
+  private static String forbidden(
+      PrometheusServer server, int status, String message, String quoted) {
+    if (TENANT.matcher(message).find()) {
       return "answers " + status + quoted + "; name the tenant with --header 'X-Scope-OrgID: NAME'";
     }
-    if (AMAZON.matcher(told + server.url().getHost()).find()) {
+    if (AMAZON.matcher(message + server.url().getHost()).find()) {
       return "answers "
           + status
           + quoted

@@ -112,7 +112,7 @@ public final class PrometheusHistory {
   /**
    * Asks for the samples of some series.
    *
-   * @param targets takes the labels of those who have them
+   * @param targets takes the labels of the targets that have them
    */
   private void query(String names, long from, long to, Map<String, Set<String>> targets)
       throws SourceException {

@@ -28,7 +28,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param url up to {@code /api/v1}, or the address of its web pages; parameters behind a {@code ?}
  *     are sent with each request
- * @param tls whom we trust and who we are; only used for https
+ * @param tls the trusted authorities and our certificate; only used for https
  * @param headers of each request, such as {@code Authorization} or {@code X-Scope-OrgID}
  * @param timeout of each connection and each pause within an answer
  * @param proxy through which to connect; {@link Proxy#NO_PROXY} for none
@@ -109,7 +109,7 @@ public record PrometheusServer(
   }
 
   /**
-   * Sends a question. Who may only read may often not use POST: proxies that look up rights in
+   * Sends a question. A read-only user may often not use POST: proxies that look up rights in
    * Kubernetes take it for a change.
    */
   private HttpURLConnection connection(String question) throws IOException, SourceException {

@@ -128,10 +128,10 @@ public final class QueryAnswer {
    * {@code "isPartial": true} of VictoriaMetrics, or warnings: a server behind this one did not
    * answer.
    */
-  private void partial(@Nullable Object told) {
-    if (told instanceof List<?> warnings && !warnings.isEmpty()) {
+  private void partial(@Nullable Object value) {
+    if (value instanceof List<?> warnings && !warnings.isEmpty()) {
       dump.partial(OneLine.brief(String.valueOf(warnings.getFirst())));
-    } else if (Boolean.TRUE.equals(told)) {
+    } else if (Boolean.TRUE.equals(value)) {
       dump.partial("isPartial");
     }
   }

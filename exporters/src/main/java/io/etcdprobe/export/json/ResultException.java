@@ -1,8 +1,8 @@
 package io.etcdprobe.export.json;
 
 /**
- * A file is no result of ours, or not a whole one. The message says what is wrong with it, in words
- * that follow the file's name: {@code it ends in the middle}.
+ * A file is no result of ours, or not a whole one. The message describes what is wrong with it, in
+ * words that follow the file's name: {@code it ends in the middle}.
  */
 public final class ResultException extends Exception {
 

@@ -77,7 +77,7 @@ public final class WatchRecord implements AutoCloseable {
     return new WatchRecord(null, 0, LineSink.nowhere(), ignored -> {});
   }
 
-  /** Takes the latest report, and keeps it if it tells something new. */
+  /** Takes the latest report, and keeps it if it contains something new. */
   public void take(WatchReport report) {
     if (file == null) {
       return;

@@ -8,10 +8,10 @@ import io.etcdprobe.core.path.PreflightReport;
 import java.util.List;
 
 /**
- * What a monitoring system is told of a report.
+ * A report in the form for a monitoring system.
  *
  * @param status its names are those of the Monitoring Plugins
- * @param brief what is wrong, the most important words first, for who cuts it off
+ * @param brief what is wrong, the most important words first, as it may be cut off
  * @param text the same with the reasons and what to do
  * @param figures values to graph, in an order that does not change
  */

@@ -8,7 +8,7 @@ import io.etcdprobe.export.text.IncidentSummary;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 
-/** The past for monitoring systems: who caused most of it, and how much there was. */
+/** The past for monitoring systems: which member caused most of it, and how much there was. */
 final class ExplainCheck {
 
   private ExplainCheck() {}
@@ -38,7 +38,7 @@ final class ExplainCheck {
             PerformanceData.number("elections", elections(explanation))));
   }
 
-  /** How many there were; NaN if no source would tell of them. */
+  /** How many there were; NaN if no source would show them. */
   private static double elections(Explanation explanation) {
     return explanation.electionsKnown() && explanation.status() != Explanation.Status.UNKNOWN
         ? explanation.incidents().stream().mapToLong(Incident::elections).sum()

@@ -63,7 +63,9 @@ record WatchCheck(WatchReport report) {
         : report.cluster().leader() + " is the leader in term " + report.cluster().term();
   }
 
-  /** Who does not answer, and why: the reason is on one line with the first member's name. */
+  /**
+   * Which members do not answer, and why: the reason is on one line with the first member's name.
+   */
   private String unseen() {
     if (report.members().isEmpty()) {
       return "the member has not answered yet";
@@ -71,7 +73,7 @@ record WatchCheck(WatchReport report) {
     for (MemberReport member : report.members()) {
       Map<String, String> troubles = new TreeMap<>(member.troubles());
       if (!troubles.isEmpty()) {
-        // Metrics alone do not say that a member takes requests.
+        // Metrics alone do not show that a member takes requests.
         return (report.answering() > 0 ? "no answer over gRPC from " : "cannot see ")
             + member.name()
             + ": "

@@ -118,7 +118,7 @@ final class CommandText {
         && load.measuredNanos() >= NEARLY * load.plannedNanos();
   }
 
-  /** A warm-up ends with a write, and so a little later than it was told to. */
+  /** A warm-up ends with a write, and so a little later than planned. */
   private void warmup(WorkloadFacts load) {
     long nanos = load.warmupNanos();
     long unit = nanos < SECOND ? SECOND / 100 : nanos < 10 * SECOND ? SECOND / 10 : SECOND;

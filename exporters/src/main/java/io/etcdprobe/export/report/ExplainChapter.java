@@ -38,7 +38,7 @@ record ExplainChapter(Explanation result) implements Chapter {
   static Chapter read(ResultObject result) throws ResultException {
     Explanation explanation = DocumentType.EXPLAIN.read(result);
     if (explanation.members().isEmpty()) {
-      throw new ResultException("its sources told nothing of etcd");
+      throw new ResultException("its sources contain nothing of etcd");
     }
     return new ExplainChapter(explanation);
   }
@@ -103,7 +103,7 @@ record ExplainChapter(Explanation result) implements Chapter {
     StatusStyle look = culprit == null ? StatusStyle.UNKNOWN : StatusStyle.CRITICAL;
     html.add("<div class='card finding {}'><h4><bdi>{}</bdi></h4>", look.style(), title(incident));
     if (culprit == null) {
-      html.add("<p>Nobody can be named: the sources do not tell enough.</p>");
+      html.add("<p>Nobody can be named: the sources do not show enough.</p>");
     } else {
       html.add(
           "<p><span class='badge'><bdi>{}</bdi>, {} sure</span> <bdi>{}</bdi></p>",

@@ -13,7 +13,7 @@ import java.util.Locale;
  * @param subject what was looked at: {@code Disk}
  * @param name which one, such as a directory; a text from elsewhere
  * @param sentence the verdict in the words of the result, without a full stop
- * @param start when the run, or the time that it tells of, began
+ * @param start when the run, or the time that it covers, began
  */
 record Headline(
     StatusStyle look, String word, String subject, String name, String sentence, Instant start) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 /**
  * A measured value and its interval on a strip with three fields: pass, warn, fail. The fields are
  * at the same place for each bound, whatever its unit and whether more is better or worse. So one
- * look down the page tells where a disk stands.
+ * look down the page shows where a disk stands.
  */
 final class LimitStrip {
 

@@ -17,8 +17,8 @@ final class Markdown {
   private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_\\[\\]<>|~&$]");
 
   /**
-   * What GitHub makes a link of or tells somebody about: an address, a name after an at sign, the
-   * number of an issue. A space without width keeps it from that.
+   * What GitHub makes a link of or notifies somebody about: an address, a name after an at sign,
+   * the number of an issue. A space without width keeps it from that.
    */
   private static final Pattern CALLING = Pattern.compile("(?i)(@|#(?=\\d)|:(?=//)|www(?=\\.))");
 

@@ -19,7 +19,7 @@ final class PhaseTable {
   static void render(Html html, DiskReport report) {
     html.add(
         "<table class='figures phases'><caption>In figures; {} where there are too few samples to"
-            + " tell</caption><thead><tr><td></td>",
+            + " estimate it</caption><thead><tr><td></td>",
         TOO_FEW);
     for (String title : List.of("50 %", "99 %", "99.9 %", "Longest")) {
       html.add("<th scope='col' class='number'>{}</th>", title);

@@ -28,7 +28,7 @@ public final class Report {
   /**
    * Adds a result.
    *
-   * @param source the name of its file, which often says which machine it is about
+   * @param source the name of its file, which often shows which machine it is about
    * @throws ResultException if a report cannot show it
    */
   public Report add(String source, ResultObject result) throws ResultException {

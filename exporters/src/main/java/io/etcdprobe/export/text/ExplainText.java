@@ -14,12 +14,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What the past tells, for people: who is known, the incidents, and who caused them as the last
- * line.
+ * An explanation as text: the known members, the incidents, and their culprits as the last line.
  */
 public final class ExplainText {
 
-  /** Incidents that are told at length; of more only the line is shown. */
+  /** Incidents that are described at length; of more only the line is shown. */
   private static final int AT_LENGTH = 3;
 
   private static final int LINES_OF_INCIDENTS = 20;
@@ -63,7 +62,7 @@ public final class ExplainText {
       page.text(
           "The "
               + AT_LENGTH
-              + " worst incidents are told at length; --from and --to choose others, and --format"
+              + " worst incidents are shown at length; --from and --to choose others, and --format"
               + " json has them all.");
       page.blank();
     }
@@ -98,7 +97,7 @@ public final class ExplainText {
     if (!explanation.electionsKnown() && !explanation.members().isEmpty()) {
       page.labelled(
           "note",
-          "the logs have no lines of level info, which tell of elections: whether there were any is"
+          "the logs have no lines of level info, which record elections: whether there were any is"
               + " unknown");
     }
     if (explanation.dropped() > 0) {
@@ -149,7 +148,7 @@ public final class ExplainText {
             .formatted(
                 LatencyText.of(explanation.timing().heartbeatNanos()),
                 LatencyText.of(explanation.timing().election().toNanos()),
-                explanation.timingKnown() ? "" : " (assumed: nothing tells it)"));
+                explanation.timingKnown() ? "" : " (assumed: no source has it)"));
     page.blank();
   }
 
@@ -175,7 +174,7 @@ public final class ExplainText {
                   ? ""
                   : ", since " + times.day(totals.since().getEpochSecond() * 1_000_000_000L)));
     }
-    page.text("  One page of metrics does not tell when it was.");
+    page.text("  One page of metrics does not show when it was.");
     page.blank();
   }
 

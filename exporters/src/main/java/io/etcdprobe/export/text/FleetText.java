@@ -137,7 +137,7 @@ public final class FleetText {
   private static String wrong(ClusterState cluster) {
     Finding worst = cluster.worst().orElse(null);
     if (worst != null) {
-      // A row has little room: who disturbs the member comes before the figures.
+      // A row has little room: what disturbs the member comes before the figures.
       String users = UsageText.of(worst.text());
       return worst.member()
           + ": "

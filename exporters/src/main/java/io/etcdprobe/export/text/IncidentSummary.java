@@ -89,12 +89,12 @@ public final class IncidentSummary {
         : explanation.electionsKnown() ? "no election" : "elections unknown";
   }
 
-  /** Who may have caused an incident: {@code m1, disk stalls (97 %)}. */
+  /** A suspect of an incident: {@code m1, disk stalls (97 %)}. */
   public static String suspect(String member, Cause cause, double confidence) {
     return member + ", " + cause.text() + " (" + percent(confidence) + ")";
   }
 
-  /** Who caused an incident: {@code m1, disk stalls or CPU starved (97 %)}. */
+  /** The culprit of an incident: {@code m1, disk stalls or CPU starved (97 %)}. */
   public static String culprit(Culprit culprit) {
     return "%s, %s (%s)".formatted(culprit.member(), culprit.why(), percent(culprit.confidence()));
   }

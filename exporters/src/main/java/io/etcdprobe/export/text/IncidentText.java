@@ -11,7 +11,7 @@ import io.etcdprobe.core.source.LineOrder;
 import io.etcdprobe.core.source.UnreadMember;
 import java.util.List;
 
-/** One incident at length: who caused it, what says so, and its course. */
+/** One incident at length: its culprit, the evidence, and its course. */
 record IncidentText(Explanation explanation, Page page, TimeText times) {
 
   private static final int EVIDENCE = 5;
@@ -61,7 +61,7 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
   }
 
   private void open(Incident incident) {
-    page.labelled("culprit", "nobody can be named: the sources do not tell enough");
+    page.labelled("culprit", "nobody can be named: the sources do not show enough");
     outage(incident);
     for (Suspect suspect : incident.suspects()) {
       page.labelled("possible", suspect(suspect));
@@ -71,7 +71,7 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
     incident.experience().ifPresent(usual -> page.labelled("experience", usual));
   }
 
-  /** Who lost which leader when, and who was missing for a quorum. */
+  /** Which members lost which leader when, and which were missing for a quorum. */
   private void outage(Incident incident) {
     LeaderOutage outage = incident.outage();
     if (outage == null) {

@@ -62,8 +62,8 @@ class DiskReaderTest {
         "\"stall_count\" : 2|\"stall_count\" : \"2\"|stall_count has a value of another kind",
         "\"size_bytes\" : 2300|\"size_bytes\" : 99999999999|workload.size_bytes cannot be"
             + " 99999999999",
-        "\"start\" : \"2026|\"start\" : \"yesterday|it says what cannot be",
-        "\"heartbeat_ns\" : 100000000|\"heartbeat_ns\" : 1|it says what cannot be",
+        "\"start\" : \"2026|\"start\" : \"yesterday|it has an impossible value",
+        "\"heartbeat_ns\" : 100000000|\"heartbeat_ns\" : 1|it has an impossible value",
         "etcd-probe/disk/v1|etcd-probe/disk/v2|a later etcd-probe wrote it (etcd-probe/disk/v2",
         "etcd-probe/disk/v1|etcd-probe/watch/v1|it is no result of etcd-probe disk",
         "\"steal_ratio\" : [|\"steal_ratio\" : [ 0,|columns of its timeline have different lengths",

@@ -48,7 +48,7 @@ class WatchJsonTest {
   void shouldTellHowAMembersTimingIsKnown() throws IOException {
     JsonNode member = json(WatchReports.healthy()).at("/members/0/timing");
 
-    assertThat(member.get("origin").asText()).isEqualTo("told");
+    assertThat(member.get("origin").asText()).isEqualTo("configured");
     assertThat(member.get("heartbeat_ns").asLong()).isEqualTo(100_000_000L);
     assertThat(member.get("election_ns").asLong()).isEqualTo(1_000_000_000L);
   }

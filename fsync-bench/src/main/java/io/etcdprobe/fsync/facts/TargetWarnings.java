@@ -208,8 +208,8 @@ final class TargetWarnings {
   }
 
   /**
-   * Whether the drive says itself that a power cut cannot empty its cache: persistent memory, or
-   * NVMe without a volatile write cache. In a virtual machine it is the hypervisor that says so.
+   * Whether the drive itself reports that a power cut cannot empty its cache: persistent memory, or
+   * NVMe without a volatile write cache. In a virtual machine it is the hypervisor that reports it.
    */
   private static boolean hasNoVolatileCache(TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();

@@ -291,7 +291,7 @@ final class ProcessAccounts {
         || grown.memoryBytes() / seconds >= 200e3;
   }
 
-  /** The control group that says most of where a process runs; empty if unknown. */
+  /** The control group that shows best where a process runs; empty if unknown. */
   private String group(Path folder) {
     String unified = "";
     if (file.read(folder, "cgroup")) {

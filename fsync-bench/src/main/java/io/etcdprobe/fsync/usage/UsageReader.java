@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps who uses the machine of a member, and adds it to findings. One thread calls {@link #look}
+ * Keeps the users of a member's machine, and adds them to findings. One thread calls {@link #look}
  * about once a second, another one {@link #complete}.
  */
 public final class UsageReader {
@@ -169,7 +169,7 @@ public final class UsageReader {
   }
 
   /**
-   * Adds to the findings about this machine who used it meanwhile.
+   * Adds to the findings about this machine its users of that time.
    *
    * @param member the member on this machine
    * @param nanoTime the report's time

@@ -163,7 +163,7 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  /** Refuses options, and a member, that say nothing here. */
+  /** Refuses options, and a member, that have no meaning here. */
   private void refuseBeside(String option, Set<String> allowed) throws UsageException {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * The time that node-problem-detector gives. After 5 s it kills a check, and the condition then
- * says nothing of what the check knew. So the command is asked to stop before, and if it does not,
- * the process ends with what is known. For whoever reads another format there is no such time.
+ * contains nothing of what the check knew. So the command is asked to stop before, and if it does
+ * not, the process ends with what is known. For whoever reads another format there is no such time.
  */
 public final class Deadline implements AutoCloseable {
 
@@ -66,7 +66,7 @@ public final class Deadline implements AutoCloseable {
   }
 
   /**
-   * Says that the result is about to be printed. If the time is up while the rest of the command
+   * Records that the result is about to be printed. If the time is up while the rest of the command
    * ends, the process ends with this status. Does not return if the time is up already.
    *
    * @param result exit status of the command
@@ -108,7 +108,7 @@ public final class Deadline implements AutoCloseable {
   /**
    * How long the process has existed. On a busy node the start of a JVM takes a part of the time.
    *
-   * @return milliseconds; 0 if the kernel does not tell, or tells what cannot be
+   * @return milliseconds; 0 if the kernel reports no value, or an impossible one
    */
   private static long ageMillis() {
     try {

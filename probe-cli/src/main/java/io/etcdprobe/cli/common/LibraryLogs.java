@@ -7,7 +7,9 @@ public final class LibraryLogs {
 
   private LibraryLogs() {}
 
-  /** Switches them off: the outcome of each question already says what gRPC and Netty would log. */
+  /**
+   * Switches them off: the outcome of each question already contains what gRPC and Netty would log.
+   */
   public static void silence() {
     LogManager.getLogManager().reset();
   }

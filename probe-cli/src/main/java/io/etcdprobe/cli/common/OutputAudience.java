@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Whoever reads what a command says. A person or a script reads standard error as well. A
- * monitoring system takes the first line for the result, whatever it says, and Icinga reads both
- * streams as one. So a monitoring system gets one line on standard output, even of a failure.
+ * The reader of a command's output. A person or a script reads standard error as well. A monitoring
+ * system takes the first line for the result, whatever it contains, and Icinga reads both streams
+ * as one. So a monitoring system gets one line on standard output, even of a failure.
  *
  * @param format what it wants to read
  */
@@ -54,7 +54,7 @@ public record OutputAudience(Format format) {
     };
   }
 
-  /** Says in one line why there is no result. */
+  /** Prints in one line why there is no result. */
   public void fail(String message, PrintStream out, PrintStream err) {
     String line = OneLine.of(message);
     switch (format) {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file that the user says is a result of etcd-probe, such as {@code disk --output} writes. */
+/** A file that the user gives as a result of etcd-probe, such as {@code disk --output} writes. */
 public final class ResultFile {
 
   /** A disk's result has less than 200 kB, and a preflight of seven members less than 1 MB. */

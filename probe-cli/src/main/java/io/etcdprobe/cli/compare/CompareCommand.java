@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "0:compared; with --fail-if worse: no disk is worse than the first",
       "2:with --fail-if worse: a disk is worse than the first",
       "3:wrong usage, or the results cannot be compared; with --fail-if worse also: the runs are"
-          + " too short to tell, or the processors were too busy"
+          + " too short to decide, or the processors were too busy"
     })
 public final class CompareCommand extends ProbeCommand {
 

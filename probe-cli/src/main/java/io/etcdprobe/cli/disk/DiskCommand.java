@@ -228,8 +228,8 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   /**
-   * Fits into the time that node-problem-detector gives, where the user does not say otherwise. It
-   * is too short for enough of bbolt's commits, so only writes are judged.
+   * Fits into the time that node-problem-detector gives, where the user does not choose otherwise.
+   * It is too short for enough of bbolt's commits, so only writes are judged.
    */
   private void hurry() throws UsageException {
     ParseResult given = command.commandLine().getParseResult();

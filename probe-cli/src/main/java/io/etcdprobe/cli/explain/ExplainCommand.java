@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Reads what is left of an incident and says which member caused it, why, and how sure that"
+      "Reads what is left of an incident and reports which member caused it, why, and how sure that"
           + " is.",
       "",
       "Sources are logs of etcd 3.4 to 3.7, as they are or behind what journald, kubectl, Docker or"
@@ -167,7 +167,7 @@ public final class ExplainCommand extends ProbeCommand {
     if (prometheus.given()) {
       if (first == null) {
         throw new UsageException(
-            "--prometheus: says where to look, not when; give --from as well, for example --from"
+            "--prometheus: sets where to look, not when; give --from as well, for example --from"
                 + " 3h");
       }
       if (Duration.between(first, last == null ? now : last).compareTo(LONGEST_QUERY) > 0) {

@@ -136,7 +136,7 @@ public final class FleetWatch {
       try {
         follow(fleet, files.read());
       } catch (UsageException gone) {
-        tell(List.of(gone.getMessage() + "; the clusters are watched on"));
+        printNewFaults(List.of(gone.getMessage() + "; the clusters are watched on"));
       }
     }
   }
@@ -144,11 +144,11 @@ public final class FleetWatch {
   private void follow(Fleet fleet, FleetPlan now) {
     plan = now;
     fleet.follow(now.clusters());
-    tell(now.faults());
+    printNewFaults(now.faults());
   }
 
-  /** Says what was not wrong before. */
-  private void tell(List<String> now) {
+  /** Prints the faults that are new. */
+  private void printNewFaults(List<String> now) {
     now.stream()
         .filter(fault -> !faults.contains(fault))
         .forEach(fault -> err.println("etcd-probe: " + fault));
@@ -168,7 +168,7 @@ public final class FleetWatch {
     out.flush();
   }
 
-  /** Prints what a judgement says that the one before did not. */
+  /** Prints what has changed since the judgement before. */
   private void judged(ClusterState cluster) {
     if (json) {
       try {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * A way to reach clusters that a scraper names ({@code /probe?target=...&module=...}). It has a
- * certificate or a password of ours, so it says which targets may get them.
+ * certificate or a password of ours, so it defines which targets may get them.
  *
  * @param plan how to reach them; its endpoints are only an example
  * @param targets {@code HOST:PORT} with {@code *} for any characters

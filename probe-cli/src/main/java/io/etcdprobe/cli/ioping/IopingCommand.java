@@ -47,7 +47,7 @@ public final class IopingCommand {
     try {
       arguments = IopingArguments.parse(words);
     } catch (UsageException refused) {
-      say(String.valueOf(refused.getMessage()) + " (see etcd-probe ioping -h)");
+      printError(String.valueOf(refused.getMessage()) + " (see etcd-probe ioping -h)");
       return words.contains("--verdict") ? ExitStatus.UNKNOWN : IopingException.USAGE;
     }
     if (arguments.given(Flag.HELP)) {
@@ -63,10 +63,10 @@ public final class IopingCommand {
     try (IopingOutput output = interrupts.open(arguments, out, err)) {
       return run(arguments, output, interrupts);
     } catch (UsageException refused) {
-      say(refused.getMessage());
+      printError(refused.getMessage());
       return arguments.given(Flag.VERDICT) ? ExitStatus.UNKNOWN : IopingException.USAGE;
     } catch (IopingException refused) {
-      say(refused.getMessage());
+      printError(refused.getMessage());
       return arguments.given(Flag.VERDICT) ? ExitStatus.UNKNOWN : refused.status();
     } catch (UncheckedIOException lost) {
       return lost(lost.getCause(), failed);
@@ -78,7 +78,8 @@ public final class IopingCommand {
   private int run(IopingArguments arguments, IopingOutput output, Interrupts interrupts)
       throws IopingException, IOException {
     try (OutputStream nowhere = IopingOutput.nowhere();
-        IopingRun run = IopingRun.open(arguments.options(), this::say, output.jitWarmup(nowhere))) {
+        IopingRun run =
+            IopingRun.open(arguments.options(), this::printError, output.jitWarmup(nowhere))) {
       interrupts.run = run;
       RequestReport report;
       try {
@@ -119,7 +120,7 @@ public final class IopingCommand {
         try {
           output.close();
         } catch (IOException ignored) {
-          // The process is about to end, so nobody is left to be told.
+          // The process is about to end, so this is not reported.
         }
       }
     }
@@ -141,12 +142,12 @@ public final class IopingCommand {
       // The reader closed the pipe because it has seen enough, like head(1).
       return BROKEN_PIPE;
     }
-    say("cannot write the output: " + reason);
+    printError("cannot write the output: " + reason);
     return status;
   }
 
-  private void say(@Nullable String said) {
-    String line = String.valueOf(said);
+  private void printError(@Nullable String message) {
+    String line = String.valueOf(message);
     err.println(
         "ioping: " + line.replaceAll("\\s*[\\r\\n]+\\s*", " ").replaceAll("\\p{Cntrl}", "?"));
   }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tells picocli of ioping's flags, for help, manual and completion. picocli does not parse them.
+ * Declares ioping's flags to picocli, for help, manual and completion. picocli does not parse them.
  */
 final class IopingFlags implements IModelTransformer {
 

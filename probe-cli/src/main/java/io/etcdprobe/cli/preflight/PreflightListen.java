@@ -96,7 +96,7 @@ final class PreflightListen extends ProbeCommand {
               + " (TCP and UDP); ends "
               + LatencyText.of(lasting.toNanos())
               + " after the last call");
-      tellFileSystem();
+      printFileSystem();
       listener.await(lasting);
       if (listener.strangers() + listener.strayDatagrams() > 0) {
         log(
@@ -111,7 +111,7 @@ final class PreflightListen extends ProbeCommand {
   }
 
   /** Names what is wrong with the file system that etcd's data will be on. */
-  private void tellFileSystem() {
+  private void printFileSystem() {
     Path directory = dataDirectory.toAbsolutePath();
     while (!Files.isDirectory(directory) && directory.getParent() != null) {
       directory = directory.getParent();

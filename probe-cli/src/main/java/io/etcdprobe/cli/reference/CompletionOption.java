@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param names with their dashes, short ones first
  * @param description one line
  * @param value what may follow it
- * @param values the values to choose from, if {@code value} says so
+ * @param values the values to choose from, if {@code value} is a choice
  */
 record CompletionOption(List<String> names, String description, Value value, List<String> values) {
 
@@ -55,8 +55,8 @@ record CompletionOption(List<String> names, String description, Value value, Lis
   /** What a command does, in one sentence without its full stop. */
   static String purpose(CommandSpec command) {
     String[] header = command.usageMessage().header();
-    String[] said = header.length > 0 ? header : command.usageMessage().description();
-    return said.length == 0 ? "" : said[0].replaceFirst("[.] .*|[.]$", "");
+    String[] lines = header.length > 0 ? header : command.usageMessage().description();
+    return lines.length == 0 ? "" : lines[0].replaceFirst("[.] .*|[.]$", "");
   }
 
   /** What the arguments of a command are that belong to no option. */

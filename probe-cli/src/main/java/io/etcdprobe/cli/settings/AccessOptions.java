@@ -108,8 +108,8 @@ public final class AccessOptions {
   }
 
   /**
-   * Who we are for a server that is not etcd, and whom we trust. What etcdctl's variables say is
-   * not for it.
+   * Our certificate and the trusted authorities for a server that is not etcd. What etcdctl's
+   * variables set is not for it.
    */
   public Credentials credentials() throws ProbeException, UsageException {
     return credentials(settings(null, "", Map.of()));

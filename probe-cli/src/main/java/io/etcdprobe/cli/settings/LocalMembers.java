@@ -19,7 +19,7 @@ public final class LocalMembers {
   /** A member's process, and how it was started. */
   private record Member(EtcdProcess process, StartSettings settings) {}
 
-  /** Notes that there was a fault. What is wrong is for etcd to say. */
+  /** Notes that there was a fault. What is wrong is for etcd to report. */
   private static final class AnyFault implements YamlFaults {
     private boolean any;
 

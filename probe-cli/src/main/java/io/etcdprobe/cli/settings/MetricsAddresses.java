@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class MetricsAddresses {
 
-  /** Tells how the members on this machine were started. */
+  /** Reads how the members on this machine were started. */
   public static final MetricsEndpoints.Machine HERE = LocalMembers::at;
 
   private MetricsAddresses() {}

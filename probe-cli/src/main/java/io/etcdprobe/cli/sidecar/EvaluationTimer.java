@@ -4,7 +4,7 @@ import io.etcdprobe.core.timing.NanoClock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Says when to judge next: at regular times, or at once when another thread asks for it. */
+/** Decides when to judge next: at regular times, or at once when another thread asks for it. */
 final class EvaluationTimer {
 
   private final Semaphore woken = new Semaphore(0);

@@ -124,12 +124,12 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   private static FleetPlan awaited(FleetFiles files, NoticeLog log) throws InterruptedException {
-    for (boolean told = false; ; told = true) {
+    for (boolean logged = false; ; logged = true) {
       try {
         return files.read();
       } catch (UsageException missing) {
-        if (!told) {
-          log.say("clusters", "clusters: " + missing.getMessage() + "; waiting for it");
+        if (!logged) {
+          log.write("clusters", "clusters: " + missing.getMessage() + "; waiting for it");
         }
         TimeUnit.SECONDS.sleep(1);
       }
@@ -189,15 +189,15 @@ final class FleetSidecar implements AutoCloseable {
     targets.use(now.modules());
     now.faults().stream()
         .filter(fault -> !faults.contains(fault))
-        .forEach(fault -> log.say("clusters " + fault, fault));
+        .forEach(fault -> log.write("clusters " + fault, fault));
     faults = now.faults();
-    now.exposure().ifPresent(warning -> log.say("exposure", "clusters: " + warning));
+    now.exposure().ifPresent(warning -> log.write("exposure", "clusters: " + warning));
   }
 
   /** Runs until a signal ends it. */
   void run() throws InterruptedException {
     StopSignals.handleService(loop::requestStop, loop::requestReload, () -> {});
-    log.say(
+    log.write(
         "start",
         "version "
             + Version.number()
@@ -220,7 +220,7 @@ final class FleetSidecar implements AutoCloseable {
       readAgain();
     }
     if (listener != null) {
-      listener.tell(log);
+      listener.logChanges(log);
     }
     if (filesDue) {
       targets.forget();
@@ -234,21 +234,21 @@ final class FleetSidecar implements AutoCloseable {
   private void readAgain() {
     try {
       follow(files.read());
-      log.say(
+      log.write(
           "reload",
           "clusters read again; watching "
               + Quantity.count(plan.clusters().size(), "cluster", "clusters"));
     } catch (UsageException refused) {
-      log.say("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
+      log.write("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
     }
   }
 
-  /** Tells what changed in a cluster. Called on one thread for each cluster. */
+  /** Reports what changed in a cluster. Called on one thread for each cluster. */
   private void judged(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);
     if (!trouble.isEmpty()) {
-      log.say("trouble " + cluster.name(), cluster.name() + ": " + trouble);
+      log.write("trouble " + cluster.name(), cluster.name() + ": " + trouble);
     }
     WatchReport report = cluster.report();
     if (report == null) {

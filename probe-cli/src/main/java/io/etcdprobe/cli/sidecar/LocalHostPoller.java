@@ -127,7 +127,7 @@ final class LocalHostPoller implements AutoCloseable {
       try {
         users.look(machine, read.endNanos());
       } catch (RuntimeException unreadable) {
-        // Then findings say that the users are unknown.
+        // Then findings report that the users are unknown.
       }
     }
   }
@@ -197,7 +197,7 @@ final class LocalHostPoller implements AutoCloseable {
         : last;
   }
 
-  /** Adds to the findings about this machine who used it meanwhile. Call from one thread. */
+  /** Adds to the findings about this machine its users of that time. Call from one thread. */
   WatchReport complete(WatchReport report, String member) {
     return users.complete(report, member, System.nanoTime());
   }

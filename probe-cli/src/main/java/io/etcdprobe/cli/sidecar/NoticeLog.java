@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * The sidecar's messages about itself, one line for each noteworthy change. After a message its
- * topic is quiet for a while, and for longer and longer if it goes on. What the topic had to say
+ * topic is quiet for a while, and for longer and longer if it goes on. What was logged on the topic
  * meanwhile becomes one line: how often, since when, and the last message. Any thread may use it.
  */
 final class NoticeLog {
@@ -53,7 +53,7 @@ final class NoticeLog {
   }
 
   /** Writes the message now, or later if the topic is quiet. */
-  synchronized void say(String topic, String message) {
+  synchronized void write(String topic, String message) {
     Instant now = clock.get();
     Topic known = topics.get(topic);
     if (known == null || (known.held == 0 && quietFor(known) >= 0)) {

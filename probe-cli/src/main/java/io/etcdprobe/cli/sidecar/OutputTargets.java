@@ -27,10 +27,11 @@ final class OutputTargets {
     try {
       return switch (target) {
         case EventTarget.StandardOutput ignored ->
-            LineSink.to("events", FileDescriptor.out, what -> log.say("events", "events: " + what));
+            LineSink.to(
+                "events", FileDescriptor.out, what -> log.write("events", "events: " + what));
         case EventTarget.ToFile file ->
             LineSink.appendLater(
-                "events", file.path(), what -> log.say("events", "events: " + what));
+                "events", file.path(), what -> log.write("events", "events: " + what));
         case EventTarget.Nowhere ignored -> LineSink.nowhere();
       };
     } catch (IOException refused) {
@@ -49,7 +50,7 @@ final class OutputTargets {
       return WatchRecord.nowhere();
     }
     try {
-      return WatchRecord.appendLater(file, what -> log.say("record", "record: " + what));
+      return WatchRecord.appendLater(file, what -> log.write("record", "record: " + what));
     } catch (IOException refused) {
       throw new UsageException("record: " + refused.getMessage());
     }

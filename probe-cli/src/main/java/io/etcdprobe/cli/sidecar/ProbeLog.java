@@ -31,7 +31,7 @@ final class ProbeLog {
             + (probe.reason().isEmpty() ? "" : ": " + probe.reason());
     if (directory != null && probe.state() != ProbeState.STARTING && !now.equals(state)) {
       state = now;
-      log.say("probe", "probe of " + directory + ": " + now);
+      log.write("probe", "probe of " + directory + ": " + now);
     }
     if (host != null) {
       update(directory, host.volume().warnings());
@@ -41,7 +41,7 @@ final class ProbeLog {
   private void update(@Nullable Path directory, List<TargetWarning> now) {
     for (TargetWarning warning : now) {
       if (!warnings.contains(warning)) {
-        log.say("volume " + warning.code(), "volume of " + directory + ": " + warning.text());
+        log.write("volume " + warning.code(), "volume of " + directory + ": " + warning.text());
       }
     }
     warnings = now;

@@ -20,14 +20,14 @@ final class ReachabilityLog {
   private final Map<String, Map<String, Integer>> failures = new HashMap<>();
 
   /** Takes the members' state, every second or two, and reports what changed. */
-  void tell(List<MemberReport> members, NoticeLog log) {
+  void logChanges(List<MemberReport> members, NoticeLog log) {
     for (MemberReport member : members) {
       Boolean before = reachable.put(member.endpoint(), member.reachable());
       if (before == null || before != member.reachable()) {
-        log.say("member " + member.endpoint(), line(member, before));
+        log.write("member " + member.endpoint(), line(member, before));
       }
       if (member.reachable()) {
-        tellOfQuestions(member, log);
+        logQuestions(member, log);
       } else {
         failures.remove(member.endpoint());
       }
@@ -37,13 +37,14 @@ final class ReachabilityLog {
     failures.keySet().retainAll(known);
   }
 
-  private void tellOfQuestions(MemberReport member, NoticeLog log) {
+  private void logQuestions(MemberReport member, NoticeLog log) {
     Map<String, Integer> failing =
         failures.computeIfAbsent(member.endpoint(), unknown -> new HashMap<>());
     for (String source : Set.copyOf(failing.keySet())) {
       Integer times = member.troubles().containsKey(source) ? null : failing.remove(source);
       if (times != null && times >= OFTEN) {
-        log.say(member.endpoint() + " " + source, who(member) + " answers " + source + " again");
+        log.write(
+            member.endpoint() + " " + source, label(member) + " answers " + source + " again");
       }
     }
     member
@@ -51,14 +52,14 @@ final class ReachabilityLog {
         .forEach(
             (source, why) -> {
               if (failing.merge(source, 1, Integer::sum) == OFTEN) {
-                log.say(
+                log.write(
                     member.endpoint() + " " + source,
-                    who(member) + " does not answer " + source + ": " + why);
+                    label(member) + " does not answer " + source + ": " + why);
               }
             });
   }
 
-  private static String who(MemberReport member) {
+  private static String label(MemberReport member) {
     return member.endpoint().endsWith("/" + member.name())
         ? member.endpoint()
         : member.name() + " (" + member.endpoint() + ")";
@@ -66,12 +67,12 @@ final class ReachabilityLog {
 
   private static String line(MemberReport member, @Nullable Boolean before) {
     if (member.reachable()) {
-      return who(member) + (before == null ? " answers" : " answers again");
+      return label(member) + (before == null ? " answers" : " answers again");
     }
     String why =
         member.troubles().containsKey("status")
             ? member.troubles().get("status")
             : member.troubles().values().stream().findFirst().orElse("no answer in time");
-    return who(member) + " does not answer: " + why;
+    return label(member) + " does not answer: " + why;
   }
 }

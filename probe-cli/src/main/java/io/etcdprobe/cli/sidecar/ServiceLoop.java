@@ -30,13 +30,13 @@ final class ServiceLoop {
       try {
         step.take(reload.getAndSet(false));
       } catch (RuntimeException defect) {
-        log.say("defect", "defect in etcd-probe, please report it: " + defect);
+        log.write("defect", "defect in etcd-probe, please report it: " + defect);
       }
       log.tick();
       heap.look();
       timer.await(intervalNanos.getAsLong());
     }
-    log.say("end", "ending");
+    log.write("end", "ending");
   }
 
   void requestStop() {

@@ -101,9 +101,9 @@ public final class Sidecar implements AutoCloseable {
     StopSignals.handleService(
         this::requestStop, loop::requestReload, () -> components.host().machine().close());
     components.start();
-    log.say("start", started());
+    log.write("start", started());
     logListener();
-    StartCache.complaint().ifPresent(warning -> log.say("cache", warning));
+    StartCache.complaint().ifPresent(warning -> log.write("cache", warning));
     warnOfExposure();
     loop.run(
         this::look,
@@ -163,7 +163,7 @@ public final class Sidecar implements AutoCloseable {
   private void logListener() {
     SidecarListener listener = components.listener();
     if (listener != null) {
-      listener.tell(log);
+      listener.logChanges(log);
     }
   }
 
@@ -175,7 +175,7 @@ public final class Sidecar implements AutoCloseable {
         .forEach(
             secret ->
                 Secrets.exposure(secret)
-                    .ifPresent(warning -> log.say("exposure " + secret.setting(), warning)));
+                    .ifPresent(warning -> log.write("exposure " + secret.setting(), warning)));
   }
 
   private void look(boolean reload) {
@@ -218,7 +218,7 @@ public final class Sidecar implements AutoCloseable {
     logListener();
     if (host.longestOwnDelayNanos() < SECOND_NANOS) {
       // After a long pause of our own, old answers may only look unanswered.
-      cluster.tell(watched, log);
+      cluster.logChanges(watched, log);
     }
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
   }
@@ -235,8 +235,9 @@ public final class Sidecar implements AutoCloseable {
       changed.stream()
           .filter(Setting::fixed)
           .forEach(
-              fixed -> log.say(fixed.key(), fixed + ": restart the process to use the new value"));
-      log.say(
+              fixed ->
+                  log.write(fixed.key(), fixed + ": restart the process to use the new value"));
+      log.write(
           "reload",
           changed.isEmpty()
               ? "configuration read again: nothing changed"
@@ -245,7 +246,7 @@ public final class Sidecar implements AutoCloseable {
                   + " changed");
       warnOfExposure();
     } catch (FaultsException | UsageException refused) {
-      log.say("reload", "configuration refused, the old one is kept: " + refused.getMessage());
+      log.write("reload", "configuration refused, the old one is kept: " + refused.getMessage());
     }
   }
 

@@ -100,9 +100,9 @@ public final class SidecarCommand extends ProbeCommand {
   /** Waits for the configuration file, which may be on a volume that is mounted later. */
   private void awaitConfiguration() throws InterruptedException {
     Path file = Settings.file(config, System.getenv());
-    for (boolean told = false; file != null && Files.notExists(file); told = true) {
-      if (!told) {
-        tell(List.of(file + " does not exist; waiting for it"));
+    for (boolean logged = false; file != null && Files.notExists(file); logged = true) {
+      if (!logged) {
+        logChanges(List.of(file + " does not exist; waiting for it"));
       }
       TimeUnit.SECONDS.sleep(1);
     }
@@ -116,13 +116,13 @@ public final class SidecarCommand extends ProbeCommand {
       spec.commandLine().getOut().flush();
       return ExitStatus.OK;
     } catch (FaultsException refused) {
-      return tell(refused.faults());
+      return logChanges(refused.faults());
     } catch (UsageException refused) {
-      return tell(List.of(String.valueOf(refused.getMessage())));
+      return logChanges(List.of(String.valueOf(refused.getMessage())));
     }
   }
 
-  private int tell(List<String> faults) {
+  private int logChanges(List<String> faults) {
     for (String fault : faults) {
       spec.commandLine().getErr().println("etcd-probe: " + OneLine.of(fault));
     }

@@ -269,7 +269,7 @@ final class SidecarComponents implements AutoCloseable {
       try {
         watchAnew(options);
         heatmapFile.restore(recorder(), endpoints(options));
-        log.say("access", "certificates, keys and password can be used now");
+        log.write("access", "certificates, keys and password can be used now");
       } catch (UsageException changed) {
         // It is tried again, and meanwhile the watch reports it.
       }

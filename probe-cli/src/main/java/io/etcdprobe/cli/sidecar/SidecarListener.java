@@ -24,7 +24,7 @@ final class SidecarListener implements AutoCloseable {
   private final Opening opening;
   private @Nullable HttpListener listener;
   private List<String> faults = List.of();
-  private List<String> told = List.of();
+  private List<String> logged = List.of();
   private @Nullable Thread waiting;
   private boolean closed;
 
@@ -131,17 +131,17 @@ final class SidecarListener implements AutoCloseable {
   }
 
   /** Reports new faults of the web configuration and its files, and why it does not listen. */
-  synchronized void tell(NoticeLog log) {
+  synchronized void logChanges(NoticeLog log) {
     HttpListener open = listener;
     if (open != null && waiting != null) {
       waiting = null;
-      log.say("listen", state());
+      log.write("listen", state());
     }
     List<String> now = open == null ? faults : open.notices();
     now.stream()
-        .filter(notice -> !told.contains(notice))
-        .forEach(notice -> log.say("web " + notice, notice));
-    told = now;
+        .filter(notice -> !logged.contains(notice))
+        .forEach(notice -> log.write("web " + notice, notice));
+    logged = now;
   }
 
   /** {@code listening on 127.0.0.1:9579}, or that it does not. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The cache of loaded classes beside the jars ({@code -XX:AOTCache}). Its pages belong to a file,
  * so the kernel can drop and share them. Without the cache the classes are in the process's own
  * memory, some 18 MB more for as long as a sidecar runs. If the size or modification time of a jar
- * has changed since the cache was made, the JVM ignores the cache and does not say so.
+ * has changed since the cache was made, the JVM ignores the cache without a warning.
  */
 final class StartCache {
 

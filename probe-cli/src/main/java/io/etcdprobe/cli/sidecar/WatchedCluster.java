@@ -15,7 +15,10 @@ import io.etcdprobe.watch.loop.WatchOptions;
 import java.net.URI;
 import java.util.List;
 
-/** The watch of a cluster, the connections that it uses, and the messages about who answers. */
+/**
+ * The watch of a cluster, the connections that it uses, and the messages about which members
+ * answer.
+ */
 final class WatchedCluster implements AutoCloseable {
 
   private final MemberSources sources;
@@ -120,19 +123,19 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /** Reports which members begin or stop answering, and which of our files cannot be used. */
-  void tell(WatchReport report, NoticeLog log) {
-    tellOfFiles(log);
+  void logChanges(WatchReport report, NoticeLog log) {
+    logFiles(log);
     if (!settled()) {
       return;
     }
-    answering.tell(report.members(), log);
+    answering.logChanges(report.members(), log);
   }
 
-  private void tellOfFiles(NoticeLog log) {
+  private void logFiles(NoticeLog log) {
     List<String> notices = sources.notices();
     if (!notices.equals(noticed)) {
       noticed = notices;
-      log.say(
+      log.write(
           "access",
           notices.isEmpty()
               ? "certificates, keys and password can be used again"

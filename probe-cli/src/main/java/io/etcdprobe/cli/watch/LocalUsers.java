@@ -10,8 +10,9 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads each second who uses the machine, if the member at the first endpoint runs on it and its
- * data directory can be seen. A thread of its own does this, because a file system may hang.
+ * Reads each second which processes use the machine, if the member at the first endpoint runs on it
+ * and its data directory can be seen. A thread of its own does this, because a file system may
+ * hang.
  */
 final class LocalUsers implements AutoCloseable {
 
@@ -56,7 +57,7 @@ final class LocalUsers implements AutoCloseable {
   }
 
   /**
-   * Adds to the findings about this machine who used it meanwhile.
+   * Adds to the findings about this machine its users of that time.
    *
    * @param member the member on this machine
    */

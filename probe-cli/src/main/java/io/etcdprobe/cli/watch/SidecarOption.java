@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** The sidecar whose last verdict takes the place of a watch of our own. */
 final class SidecarOption {
 
-  /** What the other options say is for a watch of our own. */
+  /** The other options are for a watch of our own. */
   private static final Set<String> WITH_IT =
       Set.of(
           "--sidecar",

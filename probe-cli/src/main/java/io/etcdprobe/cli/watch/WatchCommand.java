@@ -167,7 +167,7 @@ public final class WatchCommand extends ProbeCommand {
       if (!OF_FLEETS.contains(given.longestName())) {
         throw new UsageException(
             given.longestName()
-                + " is of one cluster, and --fleet watches many; their files say how to reach"
+                + " is of one cluster, and --fleet watches many; their files define how to reach"
                 + " them");
       }
     }
@@ -255,8 +255,8 @@ public final class WatchCommand extends ProbeCommand {
   }
 
   private int ask(Deadline deadline) throws Exception {
-    SidecarVerdict said = sidecar.ask(access);
-    WatchReport report = local() ? said.local() : said.watch();
+    SidecarVerdict verdict = sidecar.ask(access);
+    WatchReport report = local() ? verdict.local() : verdict.watch();
     try (WatchOutput output = new WatchOutput(format, once, noColor, WatchRecord.nowhere())) {
       deadline.answer(ExitStatus.of(report.status()));
       output.end(report);

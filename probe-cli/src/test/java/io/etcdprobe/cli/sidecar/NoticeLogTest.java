@@ -16,8 +16,8 @@ class NoticeLogTest {
 
   @Test
   void shouldSayEachTopicAtOnce() {
-    log.say("a", "one");
-    log.say("b", "two\nlines");
+    log.write("a", "one");
+    log.write("b", "two\nlines");
 
     assertThat(lines)
         .containsExactly(
@@ -26,9 +26,9 @@ class NoticeLogTest {
 
   @Test
   void shouldHoldBackOneChangeAndSayItWithItsTime() {
-    log.say("a", "down");
+    log.write("a", "down");
     pass(3);
-    log.say("a", "up");
+    log.write("a", "up");
     assertThat(lines).hasSize(1);
     pass(7);
 
@@ -38,7 +38,7 @@ class NoticeLogTest {
   @Test
   void shouldBecomeQuieterTheLongerItGoesOn() {
     for (int second = 0; second < 3600; second++) {
-      log.say("a", second % 2 == 0 ? "down" : "up");
+      log.write("a", second % 2 == 0 ? "down" : "up");
       pass(1);
     }
     log.end();
@@ -50,23 +50,23 @@ class NoticeLogTest {
   @Test
   void shouldSpeakAtOnceAgainAfterALongQuiet() {
     for (int second = 0; second < 120; second++) {
-      log.say("a", "flap");
+      log.write("a", "flap");
       pass(1);
     }
     pass(3600);
     int before = lines.size();
-    log.say("a", "down");
+    log.write("a", "down");
     pass(10);
-    log.say("a", "up");
+    log.write("a", "up");
 
     assertThat(lines).hasSize(before + 2);
   }
 
   @Test
   void shouldNotBeSilencedByAClockThatIsPutBack() {
-    log.say("a", "down");
+    log.write("a", "down");
     now = now.minusSeconds(7200);
-    log.say("a", "up");
+    log.write("a", "up");
     pass(10);
 
     assertThat(lines.getLast()).isEqualTo("2026-11-01T08:00:00Z etcd-probe: up");

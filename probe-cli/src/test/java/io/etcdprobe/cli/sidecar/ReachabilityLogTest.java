@@ -39,7 +39,7 @@ class ReachabilityLogTest {
             null,
             null);
     for (int i = 0; i < times; i++) {
-      answering.tell(List.of(member), log);
+      answering.logChanges(List.of(member), log);
     }
     log.end();
   }

@@ -152,7 +152,7 @@ class ClusterKindsTest {
       assertThat(result.status()).as(result.out()).isZero();
       assertThat(report.at("/members/0/timing/heartbeat_ns").asLong()).isEqualTo(500_000_000);
       assertThat(report.at("/members/0/timing/election_ns").asLong()).isEqualTo(5_000_000_000L);
-      assertThat(report.at("/members/0/timing/origin").asText()).isEqualTo("told");
+      assertThat(report.at("/members/0/timing/origin").asText()).isEqualTo("configured");
       assertThat(report.at("/members/0/quota_bytes").asLong()).as("of the metrics").isPositive();
       assertThat(report.at("/members/0/troubles")).isEmpty();
     } finally {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param fileSystem its type
  * @param device kernel name of the block device; null if there is none
  * @param model of the device, null if it is unknown
- * @param figures its values; null if the run says nothing about a figure
+ * @param figures its values; null if the run lacks a figure
  */
 public record ComparedRun(
     String name,

@@ -11,7 +11,8 @@ import io.etcdprobe.core.stat.StudentT;
  * "Practical Nonparametric Statistics", 4.3), which serves any quantile, with the correction for
  * small numbers of Yates (Supplement to the Journal of the Royal Statistical Society 1, 1934). The
  * interval holds every r that the test does not refuse. Other than by an interval for each
- * quantile, two runs can so be told apart even if neither has enough samples to bound its own p99.
+ * quantile, two runs can so be distinguished even if neither has enough samples to bound its own
+ * p99.
  */
 final class QuantileRatio {
 

@@ -14,13 +14,14 @@ record QuantileSample(Distribution latencies, double nanos, double independent) 
   private static final double SECOND = 1e9;
 
   /**
-   * In a run that is too short to tell how much its latencies resemble each other, no second counts
-   * for more independent ones.
+   * In a run that is too short to estimate how much its latencies resemble each other, no second
+   * counts for more independent ones.
    */
   private static final double MOST_A_SECOND = 3;
 
   /**
-   * @param alike how many latencies tell as much as one; null if the run was too short to tell
+   * @param alike how many latencies carry as much information as one; null if the run was too short
+   *     to estimate it
    */
   static QuantileSample of(
       LatencyProfile profile, double quantile, @Nullable Double alike, long measuredNanos) {

@@ -84,7 +84,7 @@ final class RunFigures {
     return (long) (since.getSeconds() * 1e9 + since.getNano());
   }
 
-  /** The values for people and programs; what the run says nothing about is missing. */
+  /** The values for people and programs; what the run did not measure is missing. */
   Map<ComparedQuantity, @Nullable Double> values() {
     Map<ComparedQuantity, @Nullable Double> values = new EnumMap<>(ComparedQuantity.class);
     values.put(ComparedQuantity.UNSAFE, unsafe ? 1.0 : 0);
@@ -97,7 +97,7 @@ final class RunFigures {
   }
 
   /**
-   * Returns how another run compares with this one; null if one of them says nothing about it.
+   * Returns how another run compares with this one; null if one of them did not measure it.
    *
    * @param error how often the interval may miss the truth
    */

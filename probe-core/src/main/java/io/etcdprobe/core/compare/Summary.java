@@ -25,7 +25,7 @@ final class Summary {
             : "");
   }
 
-  /** What must be said of a run that is better only in medians. */
+  /** The caveat for a run that is better only in medians. */
   private static String tail(Stream<Pair> won) {
     return won.anyMatch(Pair::leavesTailOpen)
         ? "; but the runs are too short to rule out an fdatasync p99 that is twice as long"

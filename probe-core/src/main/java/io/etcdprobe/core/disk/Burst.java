@@ -21,8 +21,8 @@ public final class Burst {
   private Burst() {}
 
   /**
-   * Returns the longest burst after a run, nanoseconds: a fifth of the run, as who gives a short
-   * {@code --duration} wants a short run.
+   * Returns the longest burst after a run, nanoseconds: a fifth of the run, as a user who gives a
+   * short {@code --duration} wants a short run.
    *
    * @param durationNanos longest paced time; 0 for no limit
    */
@@ -31,8 +31,8 @@ public final class Burst {
   }
 
   /**
-   * Whether more writes would not change the judgement. A moment says little, and a disk may let a
-   * burst through for some seconds, so no burst ends before {@link EarlyEnd#LEAST_TO_PASS_NANOS}.
+   * Whether more writes would not change the judgement. A moment proves little, and a disk may let
+   * a burst through for some seconds, so no burst ends before {@link EarlyEnd#LEAST_TO_PASS_NANOS}.
    *
    * @param rate of the burst so far
    */

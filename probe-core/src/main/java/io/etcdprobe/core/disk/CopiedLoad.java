@@ -32,7 +32,7 @@ public record CopiedLoad(
 
   /**
    * What etcd's WAL holds of a proposal besides its payload: the frames and headers of the entry
-   * (34 bytes) and of the hard state that tells that it is committed (40), as the encoder writes
+   * (34 bytes) and of the hard state that records that it is committed (40), as the encoder writes
    * them (etcd: wal/encoder.go).
    */
   private static final int OVERHEAD_BYTES = 74;
@@ -45,7 +45,7 @@ public record CopiedLoad(
   /**
    * The payload of a proposal that makes the WAL grow by as much.
    *
-   * @param otherwise if the member does not tell
+   * @param otherwise if the member does not report it
    * @param most the largest payload
    */
   public int sizeBytes(int otherwise, int most) {

@@ -101,7 +101,7 @@ public final class DiskJudge {
     return reasons;
   }
 
-  /** A figure that is bad says nothing of the disk if etcd-probe stood still itself. */
+  /** A figure that is bad is no evidence against the disk if etcd-probe stood still itself. */
   private static Reason unlessThrottled(Reason reason, DiskEvidence evidence) {
     Reason.Decision decision = reason.decision();
     double part = evidence.throttled().getOrDefault(reason.bound(), 0.0);

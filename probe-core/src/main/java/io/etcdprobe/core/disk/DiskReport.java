@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *     it was done; null if that was not measured
  * @param timeline how the measured time went: a point for about each second, for several seconds in
  *     a long run; an object with a column for each figure
- * @param samplesPerIndependent how many samples say as much about another run as one independent
- *     sample would; compare needs it
+ * @param samplesPerIndependent how many samples carry as much information about another run as one
+ *     independent sample would; compare needs it
  */
 public record DiskReport(
     Tool tool,

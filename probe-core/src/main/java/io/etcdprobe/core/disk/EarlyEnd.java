@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a measurement and says when it may end, because more of it would not change the verdict.
- * {@link #due} may be called at any time and any number of times, because its tests allow that. The
- * whole verdict is wrong in at most five of a hundred runs ({@link QuantileInterval#ERROR_ABOVE},
- * {@link QuantileInterval#ERROR_BELOW}).
+ * Follows a measurement and decides when it may end, because more of it would not change the
+ * verdict. {@link #due} may be called at any time and any number of times, because its tests allow
+ * that. The whole verdict is wrong in at most five of a hundred runs ({@link
+ * QuantileInterval#ERROR_ABOVE}, {@link QuantileInterval#ERROR_BELOW}).
  *
  * <p>One bound that is surely beyond its hard limit ends the measurement. Otherwise every bound
  * must be decided: surely within its soft limit, or surely between the two limits.
@@ -104,12 +104,12 @@ public final class EarlyEnd {
     headroom.commit(nanos);
   }
 
-  /** How many neighbouring fdatasyncs tell as much as one independent one, 1 or more. */
+  /** How many neighbouring fdatasyncs count as one independent one, 1 or more. */
   public double fsyncAlike() {
     return fsync.alike();
   }
 
-  /** How many neighbouring commits tell as much as one independent one, 1 or more. */
+  /** How many neighbouring commits count as one independent one, 1 or more. */
   public double commitAlike() {
     return commit.alike();
   }
@@ -121,7 +121,7 @@ public final class EarlyEnd {
    *     none
    * @param measuredNanos how long it has measured. No bound is called broken before {@link
    *     #LEAST_TO_FAIL_NANOS}, and no disk passes before {@link #LEAST_TO_PASS_NANOS}: neighbouring
-   *     samples resemble each other, and a moment says little however many they are
+   *     samples resemble each other, and a moment proves little however many they are
    */
   public boolean due(long longestStallNanos, long measuredNanos) {
     return due(longestStallNanos, measuredNanos, 0);

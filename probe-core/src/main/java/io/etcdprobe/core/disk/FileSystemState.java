@@ -11,7 +11,7 @@ import java.util.List;
  * @param mountOptions of the mount and of the superblock
  * @param freeBytes bytes free to an unprivileged user
  * @param fastCommits whether ext4 has made fast commits since it was mounted. Also false if the
- *     kernel does not tell, or if nothing was made durable yet
+ *     kernel does not report it, or if nothing was made durable yet
  * @param limitedGroups control groups whose writes to the device are limited; empty if none is seen
  */
 public record FileSystemState(

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What else happened while we measured: in this process, on this host, on this device. Null means
- * that the system does not say. Everything is for the measured time, without the warm-up.
+ * that the system does not report it. Everything is for the measured time, without the warm-up.
  *
  * @param kernel release of the kernel
  * @param cpus processors this process may use

@@ -45,7 +45,7 @@ final class LimitTally {
     hard.add(hardly ? 1 : 0);
   }
 
-  /** How many neighbouring samples tell as much as one independent sample, 1 or more. */
+  /** How many neighbouring samples count as one independent sample, 1 or more. */
   synchronized double alike() {
     return Math.max(soft.time(), hard.time());
   }

@@ -22,7 +22,7 @@ final class QuantileJudge {
 
   /**
    * The number of samples to expect beyond the quantile. With fewer than this, the part of samples
-   * beyond the limit is not known well enough to say that it stays near the quantile's part.
+   * beyond the limit is not known well enough to conclude that it stays near the quantile's part.
    */
   private static final double ENOUGH_BEYOND = 10;
 
@@ -112,7 +112,7 @@ final class QuantileJudge {
    * same. This is the normal approximation of the binomial, plus two thirds for being looked at all
    * the time. With few samples that part is uncertain. It is then taken to be as far from the
    * quantile's part as the samples allow, and a longer run shows whether that is so. Few samples
-   * are also no reason to say that no run would decide.
+   * are also no reason to conclude that no run would decide.
    */
   private static long runLonger(LatencyProfile profile, Limits limits, long measuredNanos) {
     long n = profile.count();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges how many durable writes the disk completes per second, one after the other, by the
- * confidence interval of what was measured so. Latencies of paced writes do not tell it: below its
+ * confidence interval of what was measured so. Latencies of paced writes do not show it: below its
  * cap, a disk with a cap on writes is as quick as one without.
  */
 final class RateJudge {
@@ -22,7 +22,7 @@ final class RateJudge {
    * @param rate null if nothing was written back to back
    * @param certain what was certain while it was measured; inconclusive if nothing was, or nobody
    *     looked
-   * @param heartbeatNanos the cluster's heartbeat interval: a longer write is told
+   * @param heartbeatNanos the cluster's heartbeat interval: a longer write is reported
    */
   static Reason judge(
       @Nullable SequentialIops rate, Limits limits, Status certain, long heartbeatNanos) {

@@ -36,7 +36,7 @@ public record RunTimeline(List<Point> points) implements InColumns {
    * @param hiccupNanos the longest time by which a thread that only sleeps woke up late,
    *     nanoseconds; 0 if that was always less than a millisecond
    * @param stealRatio part of the processors' time that the hypervisor gave to others, 0 to 1; null
-   *     if the system does not say
+   *     if the system does not report it
    */
   public record Point(
       long startNanos,

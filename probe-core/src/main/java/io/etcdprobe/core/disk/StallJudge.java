@@ -108,7 +108,7 @@ final class StallJudge {
     return "within the heartbeat interval of " + LatencyText.of(timing.heartbeatNanos());
   }
 
-  /** A stall within the heartbeat interval is bad only because the user says so. */
+  /** A stall within the heartbeat interval is bad only by the user's own limit. */
   private static String limit(double nanos, Limits limits, ElectionTiming timing) {
     return nanos > timing.heartbeatNanos() || nanos < limits.soft()
         ? ""

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the measured directory is stored on. Null means that the system does not say.
+ * What the measured directory is stored on. Null means that the system does not report it.
  *
  * @param path the directory
  * @param fileSystem type as in /proc/self/mountinfo: {@code ext4}, {@code xfs}, {@code overlay}

@@ -4,7 +4,7 @@ import io.etcdprobe.core.limit.Status;
 import java.util.List;
 
 /**
- * What we tell the user about a disk.
+ * The judgement of a disk.
  *
  * @param status the worst status of the reasons
  * @param confidence the confidence of that status, 0 to 1: for a pass the lowest of all its bounds,

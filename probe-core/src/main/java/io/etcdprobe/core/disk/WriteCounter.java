@@ -6,10 +6,10 @@ import io.etcdprobe.core.stat.SettledMean;
 import java.util.Arrays;
 
 /**
- * Counts writes that are made back to back, in parts of the time, and says how many of them a
+ * Counts writes that are made back to back, in parts of the time, and estimates how many of them a
  * second brings.
  *
- * <p>Latencies would not tell it. A cap on writes lets some through at full speed and then none for
+ * <p>Latencies would not show it. A cap on writes lets some through at full speed and then none for
  * a while, up to the end of a second. So the parts are long: whole seconds from four seconds on,
  * and an eighth to a fifteenth of any other time.
  *
@@ -17,14 +17,14 @@ import java.util.Arrays;
  */
 public final class WriteCounter {
 
-  /** Fewer parts say little of how much they differ; with more of them each would be shorter. */
+  /** Fewer parts hardly show how much they differ; with more of them each would be shorter. */
   private static final int FEWEST_PARTS = 8;
 
   private static final int BLOCKS = 16 * FEWEST_PARTS;
 
   private static final long SECOND_NANOS = 1_000_000_000;
 
-  /** Too few seconds say little of how much they differ. */
+  /** Too few seconds hardly show how much they differ. */
   private static final int FEWEST_SECONDS = 4;
 
   /** A 512th of a second, so that parts can be whole seconds. */
@@ -60,8 +60,8 @@ public final class WriteCounter {
 
   /**
    * Returns the rate so far. Its lower end is at least what it would be if no write followed until
-   * {@link EarlyEnd#LEAST_TO_PASS_NANOS}: who lets many writes through at once has no cap that is
-   * low, however unevenly they came.
+   * {@link EarlyEnd#LEAST_TO_PASS_NANOS}: a disk that lets many writes through at once has no cap
+   * that is low, however unevenly they came.
    *
    * @param nanos how long it has been written, in nanoseconds since the first write began
    */
@@ -73,7 +73,7 @@ public final class WriteCounter {
       each = (int) (SECOND_NANOS / blockNanos);
     }
     double[] parts = new double[whole / each];
-    // What is left over is the beginning, which says the least about where the rate has settled.
+    // What is left over is the beginning, which shows least where the rate has settled.
     int skipped = whole - parts.length * each;
     for (int i = 0; i < parts.length * each; i++) {
       parts[i / each] += blocks[skipped + i];

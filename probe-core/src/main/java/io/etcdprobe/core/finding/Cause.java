@@ -209,7 +209,7 @@ public enum Cause implements Keyed {
       "change of the members refused",
       "look at etcdctl member list: start or remove members that were added and never started,"
           + " and promote one learner before you add the next"),
-  /** It alone did not hear the leader, and its higher term made that leader step down. */
+  /** It alone received nothing from the leader, and its higher term made that leader step down. */
   HIGHER_TERM(
       "made a healthy leader step down",
       "look at the network and the load of % at that time. Set --pre-vote=true, which is the"
@@ -227,7 +227,7 @@ public enum Cause implements Keyed {
     THROUGH_ALL
   }
 
-  /** Those that a watch can find: only logs tell of the others. */
+  /** Those that a watch can find: only logs show the others. */
   private static final Set<Cause> WATCHED =
       Collections.unmodifiableSet(EnumSet.range(DISK_SLOW, CLOCK));
 

@@ -5,8 +5,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who used the disk, the processors or the memory of a member's machine more than before while a
- * finding about them lasted.
+ * A process or group that used the disk, the processors or the memory of a member's machine more
+ * than before while a finding about them lasted.
  *
  * @param use what it did
  * @param process name of the process; null if only its control group is known

@@ -13,8 +13,8 @@ import java.util.List;
  * @param text one sentence with the figures that matter
  * @param evidence those figures by their names, which have the units
  * @param advice what to do next
- * @param contributors who used the disk, the processors or the memory more than before, the largest
- *     increase first; empty if nobody did or if it is unknown
+ * @param contributors the processes or groups that used the disk, the processors or the memory more
+ *     than before, the largest increase first; empty if nobody did or if it is unknown
  */
 public record Finding(
     String member,
@@ -48,7 +48,7 @@ public record Finding(
   }
 
   /**
-   * The same with those who used what it is about.
+   * The same with the users of what it is about.
    *
    * @param sentence about them, without a full stop
    */

@@ -33,7 +33,7 @@ public record FindingEvent(
     BEGAN,
     WORSE,
     BETTER,
-    /** It became known who used the disk, the processors or the memory. */
+    /** It became known what used the disk, the processors or the memory. */
     ATTRIBUTED,
     ENDED
   }

@@ -44,7 +44,7 @@ public record MemberReport(
     @Nullable String note,
     @Nullable MemberTiming timing) {
 
-  /** The latency of the fdatasyncs of its WAL, which only its metrics tell. */
+  /** The latency of the fdatasyncs of its WAL, which only its metrics contain. */
   public static final String DISK = "fsync-p99";
 
   /** Takes copies of the maps, sorted by their keys. */
@@ -53,7 +53,7 @@ public record MemberReport(
     troubles = Collections.unmodifiableMap(new TreeMap<>(troubles));
   }
 
-  /** Whether it answers, but nothing tells of its disk. */
+  /** Whether it answers, but there are no figures of its disk. */
   public boolean diskUnseen() {
     return reachable && troubles.containsKey(DISK);
   }

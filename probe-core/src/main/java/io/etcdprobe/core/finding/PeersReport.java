@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the kernel tells about the connections of the member beside us to its peers.
+ * The kernel's figures for the connections of the local member to its peers.
  *
  * @param unknown why nothing is known; null if something is
  * @param paths one for each peer, in the order of their names
@@ -36,7 +36,7 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
    *     sends a segment again (RTO), the longest of the connections; null if there is none
    * @param silentNanos how long nothing has come from the peer; null if nothing ever came
    * @param silencesOverTwoHeartbeats how many times nothing came for longer than two heartbeat
-   *     intervals, as far as a look each second or two can tell; counted while one of the two
+   *     intervals, as far as a look each second or two can show; counted while one of the two
    *     leads, as else messages are rare
    * @param silencesOverElection the same for the election timeout
    * @param mtuBytes the largest packet that the path takes, as the kernel believes; null if unknown

@@ -4,7 +4,7 @@ import io.etcdprobe.core.json.Keyed;
 import io.etcdprobe.core.json.MaybeUnknown;
 
 /**
- * A part of the cluster that is not watched. Nothing that is said of the cluster is true of it.
+ * A part of the cluster that is not watched. The report on the cluster does not cover it.
  *
  * @param name the member's etcd name, or its address if it has none
  * @param id lower-case hexadecimal

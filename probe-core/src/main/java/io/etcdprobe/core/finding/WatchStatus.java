@@ -29,13 +29,13 @@ public enum WatchStatus implements Keyed {
   public static WatchStatus of(List<Finding> findings) {
     WatchStatus status = OK;
     for (Finding finding : findings) {
-      WatchStatus said =
+      WatchStatus ofFinding =
           switch (finding.severity()) {
             case INFO -> OK;
             case WARNING -> WARNING;
             case CRITICAL -> CRITICAL;
           };
-      status = said.compareTo(status) > 0 ? said : status;
+      status = ofFinding.compareTo(status) > 0 ? ofFinding : status;
     }
     return status;
   }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * HeartbeatLaw}), the probability of a lost leadership and the time without writes ({@link
  * ElectionLaw}). Stalls that come together make one event ({@link ExtremalIndex}), and events are a
  * Poisson process with these weights ({@link WeightedCount}). If too few stalls were long enough to
- * cost a leadership, but there were many shorter ones, a fit of their lengths says how many longer
- * ones to expect ({@link StallTail}), where it can be trusted.
+ * cost a leadership, but there were many shorter ones, a fit of their lengths estimates how many
+ * longer ones to expect ({@link StallTail}), where it can be trusted.
  *
  * <p>Pure: equal histories give equal forecasts.
  */

@@ -20,7 +20,7 @@ final class StallTail {
   /** A heavier tail cannot be trusted (Vehtari, Gelman and Gabry, Statistics and Computing 27). */
   private static final double HEAVIEST = 0.7;
 
-  /** Nothing is said about stalls longer than so many times the longest. */
+  /** Nothing is forecast for stalls longer than so many times the longest. */
   static final int REACH = 3;
 
   /** Of each of the two uncertain things, so that both together keep 95 %. */

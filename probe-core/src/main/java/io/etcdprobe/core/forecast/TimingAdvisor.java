@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Advises a timing. Nothing between the stalls seen and the ones to come is known, so the timing
  * leaves room: a leader keeps its leadership in a stall of twice the longest that was seen, or in
- * one that comes once a month, if a fit says so. The election timeout is ten heartbeat intervals or
- * more, as etcd's tuning guide has it.
+ * one that comes once a month, if a fit predicts one. The election timeout is ten heartbeat
+ * intervals or more, as etcd's tuning guide has it.
  */
 final class TimingAdvisor {
 

@@ -12,7 +12,7 @@ final class AddedMembers {
   private AddedMembers() {}
 
   /**
-   * Those that never started: since they were added, nobody has heard of them.
+   * Those that never started: since they were added, there was no sign of them.
    *
    * @param members whose logs or metrics were read
    */

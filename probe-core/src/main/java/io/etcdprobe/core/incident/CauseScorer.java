@@ -282,7 +282,7 @@ final class CauseScorer {
     }
   }
 
-  /** Who may have caused it, the likeliest first. */
+  /** The suspects, the likeliest first. */
   List<Suspect> suspects() {
     List<Suspect> suspects = new ArrayList<>();
     for (Map.Entry<Explanation, Case> each : cases.entrySet()) {

@@ -48,7 +48,7 @@ public record Event(
    * @param source the file, or the metrics' source, as the user named it
    * @param line the number of the line in the file, 1 or more; null if it is a series
    * @param series the metric's name; null if it is a line
-   * @param quote the error that the line states; null if the event's type says it all
+   * @param quote the error that the line states; null if the event's type is enough
    */
   public record Origin(
       String source, @Nullable Long line, @Nullable String series, @Nullable String quote) {

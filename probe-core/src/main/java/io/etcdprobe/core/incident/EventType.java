@@ -30,16 +30,16 @@ public enum EventType implements Keyed {
   LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
   /** It follows this leader from now on. */
   LEADER_FOUND(Weight.HINT, "follows{peer}"),
-  /** As leader, it stepped down because it heard of too few members. */
+  /** As leader, it stepped down because too few members answered. */
   QUORUM_INACTIVE(Weight.LEADERSHIP, "stepped down, as it heard of too few members{times}"),
   /** As leader, it stepped down because this peer answered with a higher term. */
   HIGHER_TERM(Weight.LEADERSHIP, "stepped down, as{peer} answered with a higher term"),
-  /** It ignored that a peer stands for election, as it heard the leader just before. */
+  /** It ignored that a peer stands for election, as the leader was active just before. */
   VOTE_IGNORED(
       Weight.ANCHOR, "did not let{peer} stand for election, as it heard the leader{times}"),
   /** It is the cluster's only voter, and so elects itself whenever it starts. */
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
-  /** It could not tell the cluster its addresses after its start: it found no quorum. */
+  /** It could not publish its addresses after its start: it found no quorum. */
   NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after its start{times}"),
   /** It saw another leader than before. */
   LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} change{s} of the leader"),
@@ -123,7 +123,7 @@ public enum EventType implements Keyed {
 
   /** What a type is for when incidents are looked for. */
   private enum Weight {
-    /** Says more about what was wrong, but does not make an incident. */
+    /** Shows more about what was wrong, but does not make an incident. */
     HINT,
     /** Makes an incident only if it is bad. A busy cluster has many of them. */
     FREQUENT,
@@ -150,7 +150,7 @@ public enum EventType implements Keyed {
               NO_SEGMENT,
               CLOCK_DIFFERENCE));
 
-  /** Those that tell most of an incident's course first. */
+  /** Those that show most of an incident's course first. */
   public static final Comparator<EventType> MOST_TELLING =
       Comparator.<EventType, Weight>comparing(type -> type.weight).reversed();
 

@@ -149,7 +149,7 @@ public record Explanation(
     }
   }
 
-  /** Who is to blame, for the most elections and incidents first. */
+  /** The members to blame, for the most elections and incidents first. */
   public List<Blame> blames() {
     Map<String, List<Incident>> caused =
         incidents.stream()
@@ -216,7 +216,7 @@ public record Explanation(
             + ". Metrics of all members do.");
   }
 
-  /** Why nothing can be said, for {@link Status#UNKNOWN}. */
+  /** Why there is no result, for {@link Status#UNKNOWN}. */
   public String unknown() {
     if (!totals.isEmpty()) {
       return "metrics that were read once tell how much there was, and not when";

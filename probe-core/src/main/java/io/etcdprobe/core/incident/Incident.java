@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param time when it was
  * @param impact what it cost
  * @param elections how many members were elected in that time
- * @param suspects who may have caused it, the likeliest first
+ * @param suspects members that may have caused it, the likeliest first
  * @param missing what would make the answer surer
  * @param outage the longest time without a leader in it; null if no log shows one
- * @param course what happened, in order of time; the most telling part if there was too much
+ * @param course what happened, in order of time; the most relevant part if there was too much
  * @param leftOut how many events the course leaves out
  */
 @Derived({"culprit", "experience"})
@@ -32,10 +32,10 @@ public record Incident(
     List<Event> course,
     int leftOut) {
 
-  /** Who is at least this sure is named as the culprit. */
+  /** A suspect that is at least this sure is named as the culprit. */
   public static final double NAMED = 0.5;
 
-  /** Who is at least this sure is named without reserve. */
+  /** A suspect that is at least this sure is named without reserve. */
   public static final double SURE = 0.8;
 
   /** The incident that cost the most first: by its impact, its elections and its length. */
@@ -61,8 +61,8 @@ public record Incident(
   }
 
   /**
-   * Who caused it, if that is more likely than not. The causes of one member add up: it may be
-   * clear who it was and not why. Nobody is named if nothing shows whose some of the events are.
+   * Its culprit, if that is more likely than not. The causes of one member add up: it may be clear
+   * who it was and not why. Nobody is named if nothing shows whose some of the events are.
    */
   public Optional<Culprit> culprit() {
     if (course.stream().anyMatch(event -> event.member().equals(MemberCoverage.UNKNOWN))) {
@@ -104,7 +104,7 @@ public record Incident(
   }
 
   /**
-   * Who caused an incident.
+   * The member that caused an incident.
    *
    * @param member its name
    * @param cause the likeliest cause

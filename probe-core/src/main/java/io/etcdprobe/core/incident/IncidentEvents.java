@@ -31,7 +31,7 @@ class IncidentEvents {
    * @param members whose logs or metrics were read
    * @param voters how many members the sources name
    * @param neverStarted members that were added, and of which no source has a type of life
-   * @param leader who led before; empty if unknown
+   * @param leader the leader before; empty if unknown
    * @param time of the incident: what came later did not cause it
    * @param quorumLost whether too few members were left to elect a leader
    */
@@ -95,7 +95,7 @@ class IncidentEvents {
     return events.stream().mapToLong(Event::toNanos).min().orElse(Long.MAX_VALUE);
   }
 
-  /** Who led before the incident; empty if unknown. */
+  /** The leader before the incident; empty if unknown. */
   String leader() {
     return surroundings.leader;
   }

@@ -16,7 +16,7 @@ final class IncidentEvidence extends ProcessEvidence {
   /** A single read may wait for a moment in which everybody was busy. */
   private static final int SEVERAL_READS = 3;
 
-  /** Members tell each other within this time, and their clocks differ by less. */
+  /** Members reach each other within this time, and their clocks differ by less. */
   private static final long TOGETHER_NANOS = 250_000_000L;
 
   IncidentEvidence(List<Event> course, Surroundings surroundings) {
@@ -25,7 +25,7 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /**
    * How a leader that was replaced went on leading, as its process stood still. A leader that runs
-   * and hears too little of the others steps down within an election timeout (raft's CheckQuorum).
+   * and reaches too few of the others steps down within an election timeout (raft's CheckQuorum).
    * One whose disk hangs learns of its successor at once, as only the loop that writes waits for
    * the disk. So one that learns of it later, and just when an fdatasync ends, stood still as well.
    *
@@ -62,7 +62,7 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /**
    * Heartbeats that were late before the incident was over. Later ones are no cause of it. Metrics
-   * do not tell whether a new leader was late before it led or after. A few that were only a little
+   * do not show whether a new leader was late before it led or after. A few that were only a little
    * late are nothing, and cost no leadership.
    */
   List<Event> late(String member) {
@@ -124,7 +124,7 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /**
    * Those of the disk's delays that can have cost a leadership: the leader's. Other members' disks
-   * matter only if nobody knows who led.
+   * matter only if the leader is unknown.
    */
   List<Event> whileItLed(String member, List<Event> delays) {
     if (impact() != Impact.LEADERSHIP || !leaderKnown() || led(member)) {
@@ -147,7 +147,7 @@ final class IncidentEvidence extends ProcessEvidence {
     return covered(member, coverage -> coverage.metrics() != null && !coverage.metrics().disk());
   }
 
-  /** Whether enough members ran for a quorum: who found none then was cut off. */
+  /** Whether enough members ran for a quorum: one that found none then was cut off. */
   boolean quorumRan() {
     long ended = coverage().stream().filter(covered -> ended(covered.member())).count();
     return !quorumLost() && ended * 2 < coverage().size();
@@ -164,8 +164,8 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /**
    * How others lost a leader that did not hand over: it fell silent. The reason is only in its own
-   * sources, and only if they would show a slow disk. If another member heard it all the time, it
-   * did not fall silent.
+   * sources, and only if they would show a slow disk. If another member always reached it, it did
+   * not fall silent.
    */
   List<Event> silent(String member) {
     if (diskUnmeasured(member) && !logs(member)) {
@@ -186,10 +186,10 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * How others lost a member that said nothing of it at that time: several of them, or the leader,
-   * which alone hears of each follower all the time. Who is cut off misses the others as soon as
-   * they miss him, steps down or campaigns; who stands still notices nothing until he goes on. Who
-   * never goes on is {@link #gone}.
+   * How others lost a member that logged nothing of it then: several of them, or the leader, which
+   * alone is in touch with each follower. A member cut off misses the others as soon as they miss
+   * it, steps down or campaigns; a paused one notices nothing until it goes on. One that never goes
+   * on is {@link #gone}.
    */
   List<Event> unaware(String member) {
     List<Event> lostBy = lostBy(member);
@@ -233,7 +233,7 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
-   * The events without those of a time in which the member stood still. Its late heartbeats tell
+   * The events without those of a time in which the member stood still. Its late heartbeats show
    * that time. Nobody reaches it then, and it misses the others when it goes on. A broken path does
    * not make heartbeats late: etcd counts them when it hands them over, not when they arrive.
    */

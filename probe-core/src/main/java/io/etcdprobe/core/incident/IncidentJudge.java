@@ -175,7 +175,7 @@ public final class IncidentJudge {
             .anyMatch(sync -> event.within(sync.begunNanos(), sync.toNanos() + SECOND));
   }
 
-  /** Who is known, and who led when. */
+  /** The known members, and the leaders over time. */
   private record Cluster(
       LeadershipHistory leaders,
       List<MemberCoverage> members,
@@ -234,7 +234,7 @@ public final class IncidentJudge {
 
   /**
    * The events of a cluster's beginning: most members start at about the same time, one is elected,
-   * and no member told anything before. That is no incident. If the first leader is lost soon, that
+   * and no member has an event before. That is no incident. If the first leader is lost soon, that
    * is one.
    */
   private static Set<Event> births(EventTimeline timeline, List<MemberCoverage> members) {

@@ -73,7 +73,7 @@ record LeaderOutages(List<Event> events, List<MemberCoverage> members, Set<Strin
           }
         }
         default -> {
-          // says nothing of a leader
+          // not about a leader
         }
       }
     }
@@ -180,7 +180,7 @@ record LeaderOutages(List<Event> events, List<MemberCoverage> members, Set<Strin
             down.add(event.peer());
           }
           default -> {
-            // says nothing of a connection
+            // not about a connection
           }
         }
       }

@@ -9,7 +9,7 @@ final class LeadershipHistory {
   /** In the order in which it was known. */
   private final List<Event> told;
 
-  /** Who led after each of them. */
+  /** The leader after each of them. */
   private final String[] after;
 
   private final long gapNanos;

@@ -22,7 +22,7 @@ public record MemberCoverage(
     @Nullable Scrapes metrics,
     List<TimeRange> absences) {
 
-  /** Stands for the member of a line that does not say whose it is, in a log of several members. */
+  /** Stands for the member of a line that does not name it, in a log of several members. */
   public static final String UNKNOWN = "unknown member";
 
   /** A log is quiet while nothing happens. After so long it may as well have ended before. */

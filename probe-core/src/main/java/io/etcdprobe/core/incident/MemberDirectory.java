@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberDirectory {
 
-  /** Enough to tell identifiers apart, and short enough to read. */
+  /** Enough to distinguish identifiers, and short enough to read. */
   private static final int SHORT_ID = 8;
 
   private final Map<String, String> names = new HashMap<>();
@@ -39,7 +39,7 @@ public final class MemberDirectory {
         byName.putIfAbsent(source.name(), source.id());
       }
     }
-    // A name that two members have tells nobody apart.
+    // A name that two members have identifies neither.
     Set<String> shared = new HashSet<>(byId.values());
     shared.removeIf(name -> byId.values().stream().filter(name::equals).count() == 1);
     shared.addAll(sharedLabels(sources));

@@ -32,7 +32,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   /** Of suspects whose confidences differ by less, none is likelier. */
   private static final double ALIKE = 0.01;
 
-  /** What metrics tell apart. Other causes are stated, and no figure makes them surer. */
+  /** What metrics distinguish. Other causes are stated, and no figure makes them surer. */
   private static final Set<Cause> SLOWNESS =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -50,7 +50,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
    * For people, the most wanted first.
    *
    * @param course what happened
-   * @param leader who led before; empty if unknown
+   * @param leader the leader before; empty if unknown
    */
   List<String> of(
       List<Suspect> suspects, @Nullable LeaderOutage outage, List<Event> course, String leader) {

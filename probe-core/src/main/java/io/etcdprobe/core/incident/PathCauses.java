@@ -19,7 +19,7 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
-  /** Adds what the lines of an incident say of the paths between the members. */
+  /** Adds what the lines of an incident show of the paths between the members. */
   static void weigh(IncidentEvidence incident, Taker taker) {
     PathCauses causes = new PathCauses(incident, taker);
     incident.members().forEach(causes::path);
@@ -55,14 +55,14 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
             incident.whileItRan(member, incident.of(member, LOST)),
             event ->
                 !incident.ended(event.peer())
-                    // Who closes a connection is reached.
+                    // A peer that closes a connection is reached.
                     && incident
                         .about(event.peer(), EventType.REMOVED, EventType.CONNECTION_CLOSED)
                         .isEmpty());
     Set<String> by = lostBy.stream().map(Event::member).collect(Collectors.toSet());
     Set<String> lost = loses.stream().map(Event::peer).collect(Collectors.toSet());
     List<Event> evidence = new ArrayList<>(lostBy);
-    // Who loses one peer after the other, or keeps some, has a network.
+    // A member that loses one peer after the other, or keeps some, has a network.
     boolean atOnce = IncidentEvidence.atOnce(loses);
     boolean counts = atOnce && (!by.isEmpty() || !incident.keptPeers(lost));
     evidence.addAll(counts ? loses : List.of());
@@ -100,8 +100,8 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * A leader that hears of too few steps down; a member that hears of no leader campaigns, and
-   * nobody answers. Where every connection stands, the path loses or delays, and is not cut.
+   * A leader that reaches too few steps down; a member that reaches no leader campaigns, and nobody
+   * answers. Where every connection stands, the path loses or delays, and is not cut.
    *
    * @param connected whether no connection was lost
    * @param keptPeers whether some were: then the others may have been silent as well

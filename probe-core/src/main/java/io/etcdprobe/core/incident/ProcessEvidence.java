@@ -53,7 +53,7 @@ class ProcessEvidence extends IncidentEvents {
   }
 
   /**
-   * What a member's own lines say of the end and the start of its process. A start is over when the
+   * What a member's own lines show of the end and start of its process. A start is over when the
    * member has a leader again.
    */
   List<Event> own(String member, EventType... types) {

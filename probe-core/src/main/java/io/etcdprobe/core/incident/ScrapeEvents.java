@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the scrapes of one member, one after the other, into events: what happened between two of
- * them. A histogram says between which bounds the slowest event was, and no more. Use from one
+ * them. A histogram shows between which bounds the slowest event was, and no more. Use from one
  * thread.
  */
 public final class ScrapeEvents {

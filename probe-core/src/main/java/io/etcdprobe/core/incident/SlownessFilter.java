@@ -82,7 +82,7 @@ final class SlownessFilter {
           excerpt
               || often.contains(event)
               || event.atLeastSeconds() * 2e9 >= timing.leadershipAtRiskNanos();
-      // If anybody waited for a shorter one, a slow request tells it.
+      // If anybody waited for a shorter one, a slow request shows it.
       case DEFRAGMENTATION -> event.atLeastSeconds() >= LONG_DEFRAGMENTATION_SECONDS;
       case COMPACTION -> event.atLeastSeconds() >= LONG_COMPACTION_SECONDS;
       // Programs that add members try again until it works, and some clients never will.

@@ -121,7 +121,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
   }
 
   /**
-   * A member that alone did not hear the leader stands for election again and again. When it is
+   * A member that alone lost touch with a leader stands for election again and again. When it is
    * back, the leader learns of its higher term and steps down. A leader that fell silent learns of
    * its successor's term in the same way; but then others have elected that one before. And the
    * others do not vote at once for whoever misses a silent leader first: they miss it soon after.

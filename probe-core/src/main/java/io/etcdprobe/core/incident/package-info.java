@@ -7,7 +7,7 @@
  * ranks who caused each one. The judgement is pure: the same events give the same incidents.
  *
  * <p>The rules of {@code core.rule} look at seconds. A log line, or a scrape each 15 s, is another
- * kind of evidence, so it has rules of its own here; docs/decisions/0026 says why.
+ * kind of evidence, so it has rules of its own here; docs/decisions/0026 explains why.
  */
 @NullMarked
 package io.etcdprobe.core.incident;

@@ -17,7 +17,7 @@ public enum Notice {
   /** More than twice the average so far. */
   SLOW("slow"),
 
-  /** It would have had to wait, and was told not to (RWF_NOWAIT). */
+  /** It would have had to wait, which its flag forbids (RWF_NOWAIT). */
   WOULD_WAIT("EAGAIN");
 
   private final String text;

@@ -6,7 +6,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told of requests as they are made. It is called between two requests, on the thread that makes
+ * Receives requests as they are made. It is called between two requests, on the thread that makes
  * them.
  */
 public interface RequestObserver {

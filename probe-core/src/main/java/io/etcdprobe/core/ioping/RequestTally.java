@@ -36,7 +36,7 @@ public final class RequestTally {
    *
    * @param index of the request in the whole run, from 1: the first ones are the warm-up
    * @param nanos how long it took
-   * @return what is remarkable about it, or null; {@link #counts} tells whether the request is
+   * @return what is remarkable about it, or null; {@link #counts} returns whether the request is
    *     valid
    */
   public @Nullable Notice add(long index, long nanos) {

@@ -5,13 +5,13 @@ import io.etcdprobe.core.limit.Status;
 import java.util.List;
 
 /**
- * The rule that operators of etcd are told: run ioping; a request over 10 ms means trouble.
+ * The rule of thumb for operators of etcd: run ioping; a request over 10 ms means trouble.
  *
  * <p>A request over the threshold is a failure unless the probe itself paused. If only requests of
  * the warm-up are slow, that is a warning. If only pauses of the probe are, or no request counts,
- * the result is open. If nothing was slow, the verdict says how rare a slow request must be. Of
- * {@code n} independent requests, none is over the threshold with a probability of at least 5 %, as
- * long as no more than {@code 1 - 0.05^(1/n)} of all requests are.
+ * the result is open. If nothing was slow, the verdict estimates how rare a slow request must be.
+ * Of {@code n} independent requests, none is over the threshold with a probability of at least 5 %,
+ * as long as no more than {@code 1 - 0.05^(1/n)} of all requests are.
  *
  * @param status the outcome
  * @param text one line with its reason

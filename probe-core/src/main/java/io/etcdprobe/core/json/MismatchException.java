@@ -39,7 +39,7 @@ public final class MismatchException extends Exception {
 
   /** A type refuses the values that its JSON has. */
   static MismatchException impossible(RuntimeException refused) {
-    return new MismatchException("it says what cannot be: ", "", ": " + refused.getMessage());
+    return new MismatchException("it has an impossible value: ", "", ": " + refused.getMessage());
   }
 
   static MismatchException columns() {

@@ -17,7 +17,7 @@ public record PathMtu(@MaybeUnknown int interfaceBytes, @MaybeUnknown int pathBy
     /** They arrive. */
     WHOLE,
     /** The kernel refuses them because of a router's ICMP message or of its routes. */
-    TOLD,
+    REPORTED,
     /** They are lost without an ICMP message. */
     SILENT,
     /** Small ones do not arrive either, so nothing is known. */

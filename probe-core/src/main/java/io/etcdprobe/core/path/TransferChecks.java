@@ -29,7 +29,7 @@ final class TransferChecks {
     int advised = 0;
     boolean hole = false;
     boolean narrow = false;
-    boolean told = false;
+    boolean reported = false;
     for (PathDirection way : PathDirection.of(path)) {
       PathMtu mtu = way.mtu();
       boolean stuck = !way.request().complete();
@@ -37,9 +37,9 @@ final class TransferChecks {
         case WHOLE -> {
           // Packets of all sizes pass. A stuck request counts for the bandwidth.
         }
-        case TOLD -> {
+        case REPORTED -> {
           narrow = true;
-          told = true;
+          reported = true;
           hole |= stuck;
           advised = smaller(advised, mtu.pathBytes());
           reasons.add(
@@ -90,7 +90,7 @@ final class TransferChecks {
             ? "set the MTU of the interfaces to "
                 + advised
                 + "; until then net.ipv4.tcp_mtu_probing=1 on both hosts helps"
-                + (told
+                + (reported
                     ? "; if you have just changed it: ip route flush cache on both hosts, as the"
                         + " kernel remembers the path's MTU for 10 minutes"
                     : "")

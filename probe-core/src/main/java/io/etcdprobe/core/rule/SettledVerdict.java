@@ -70,7 +70,7 @@ public final class SettledVerdict {
         && enough(member.metrics(), ClockRule.ENOUGH)
         && enough(member.canary().linearizable(), NetworkRule.ENOUGH)
         && (!written || enough(member.canary().puts(), NetworkRule.ENOUGH))
-        // The others tell the same more often.
+        // The others show the same more often.
         && enough(member.status(), 1)
         && enough(member.canary().serializable(), 1);
   }

@@ -21,7 +21,7 @@ public record MemberTiming(ElectionTiming timing, Origin origin)
    *
    * @param heartbeat heartbeat interval, nanoseconds
    * @param election election timeout, nanoseconds
-   * @param origin told by how the member or the others were started, given to etcd-probe, or
+   * @param origin configured by how the member or the others were started, given to etcd-probe, or
    *     assumed
    */
   public record Summary(Duration heartbeat, Duration election, Origin origin) {}
@@ -43,7 +43,7 @@ public record MemberTiming(ElectionTiming timing, Origin origin)
      * From the configuration of the member, or of another one of its cluster: etcd requires the
      * same timing for all (its tuning guide).
      */
-    TOLD,
+    CONFIGURED,
     /** From the user's options. */
     GIVEN,
     /** Unknown: etcd's defaults are assumed. */
@@ -62,8 +62,8 @@ public record MemberTiming(ElectionTiming timing, Origin origin)
       new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
 
   /** The timing that a member was started with. */
-  public static MemberTiming told(ElectionTiming timing) {
-    return new MemberTiming(timing, Origin.TOLD);
+  public static MemberTiming configured(ElectionTiming timing) {
+    return new MemberTiming(timing, Origin.CONFIGURED);
   }
 
   /** The user's timing, for members that do not show their own. */

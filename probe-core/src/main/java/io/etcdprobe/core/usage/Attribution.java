@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who used a resource more than before, in the time of a problem.
+ * The accounts that used a resource more than before, in the time of a problem.
  *
- * @param state what can be said
- * @param users those who used more, the largest increase first, at most {@link #MOST}; in {@link
+ * @param state the kind of result
+ * @param users those that used more, the largest increase first, at most {@link #MOST}; in {@link
  *     State#AS_BEFORE} who uses most of it all the time, if that is one account
  */
 public record Attribution(State state, List<User> users) {
@@ -15,7 +15,7 @@ public record Attribution(State state, List<User> users) {
   /** More than three culprits are none. */
   public static final int MOST = 3;
 
-  /** What can be said. */
+  /** The kind of result. */
   public enum State {
     /** Somebody used more than before. */
     MORE,

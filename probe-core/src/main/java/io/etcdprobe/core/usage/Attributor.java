@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the time of a problem with the time before it. Only the seconds count in which the
  * resource as a whole was used more than before: who used it then, and had used less on average, is
- * a likely cause. Who uses as much all the time is not.
+ * a likely cause. One that uses as much all the time is not.
  */
 final class Attributor {
 
@@ -36,13 +36,13 @@ final class Attributor {
   /** A further cause has at least this part of the largest one. */
   private static final double FURTHER = 0.25;
 
-  /** Who has at least this part of a resource all the time is mentioned. */
+  /** An account with at least this part of a resource all the time is mentioned. */
   private static final double MOST_OF_IT = 0.5;
 
   /** Jobs that write in bursts are compared by their means over this time. */
   private static final long BLOCK_NANOS = 15 * SECOND;
 
-  /** Who used this part as much before, and nothing was wrong, is hardly the cause. */
+  /** One that used this part as much before, and nothing was wrong, is hardly the cause. */
   private static final double PRECEDENT = 0.5;
 
   /** A pause within one job. */
@@ -266,7 +266,7 @@ final class Attributor {
     return false;
   }
 
-  /** Who has most of the resource all the time; empty if nobody has. */
+  /** The account with most of the resource all the time; empty if nobody has. */
   private List<User> mostOfIt() {
     double total = totals.between(from, to) * SECOND / Math.max(1, to - from);
     for (Usage user : intervals.getLast().users()) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** How much of a resource the whole machine used, by the second. */
 final class Totals {
 
-  /** A shorter time tells nothing of what is usual. */
+  /** A shorter time shows nothing of what is usual. */
   static final long SHORTEST_NANOS = 5 * SECOND;
 
   /** So much more than before is more. */

@@ -123,7 +123,7 @@ public final class UsageHistory {
   }
 
   /**
-   * Finds who used more of a resource in the time of a problem than before it.
+   * Finds the accounts that used more of a resource in the time of a problem than before it.
    *
    * @param beginNanos when the problem began
    * @param nowNanos the present time

@@ -11,7 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says in a sentence who used a resource while a finding lasted. */
+/** A sentence on the users of a resource while a finding lasted. */
 public final class UsageText {
 
   private static final String MEANWHILE = "Meanwhile ";

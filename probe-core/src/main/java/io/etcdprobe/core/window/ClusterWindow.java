@@ -75,7 +75,7 @@ public record ClusterWindow(
   public MemberTiming knownTiming(MemberWindow member) {
     ElectionTiming own = member.timing();
     if (own != null) {
-      return MemberTiming.told(own);
+      return MemberTiming.configured(own);
     }
     if (!otherwise.assumed()) {
       return otherwise;
@@ -88,7 +88,7 @@ public record ClusterWindow(
       }
       common = timing == null ? common : timing;
     }
-    return common == null ? otherwise : MemberTiming.told(common);
+    return common == null ? otherwise : MemberTiming.configured(common);
   }
 
   /**

@@ -49,7 +49,7 @@ class PathJudgeTest {
   @Test
   void shouldOnlyWarnWhereTcpGetsThroughANarrowerPath() {
     Traces.Builder path = Traces.path();
-    path.up = new PathMtu(1500, 1400, PathMtu.Kind.TOLD);
+    path.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
 
     PathCheck mtu = check(path, Name.MTU);
     assertThat(mtu.status()).isEqualTo(Status.WARN);

@@ -120,7 +120,7 @@ class PreflightTest {
   void shouldNotHideAPathThatWasNotMeasuredBehindAWarning() {
     Preflight preflight = preflight();
     Traces.Builder narrow = Traces.path();
-    narrow.up = new PathMtu(1500, 1400, PathMtu.Kind.TOLD);
+    narrow.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
     Traces.Builder failed = Traces.path();
     failed.failure = "its listener is busy";
 
