@@ -90,7 +90,7 @@ final class CommandText {
         line.append(" --full");
       }
     } else {
-      add("count", Long.toString(Math.max(1, load.proposals())));
+      add("count", Long.toString(Math.max(1, load.counts().proposals())));
     }
     if (report.verdict().reasons().stream()
         .noneMatch(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS)) {
@@ -118,7 +118,7 @@ final class CommandText {
         && load.measuredNanos() >= NEARLY * load.plannedNanos();
   }
 
-  /** A warm-up ends with a write, and so a little later than it was told to. */
+  /** A warm-up ends with a write, and so a little later than planned. */
   private void warmup(WorkloadFacts load) {
     long nanos = load.warmupNanos();
     long unit = nanos < SECOND ? SECOND / 100 : nanos < 10 * SECOND ? SECOND / 10 : SECOND;

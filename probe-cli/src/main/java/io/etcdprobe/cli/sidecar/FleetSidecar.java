@@ -54,7 +54,7 @@ final class FleetSidecar implements AutoCloseable {
   private final FleetFiles files;
   private final ProbeTargets targets;
   private final Fleet fleet;
-  private final EvaluationTimer evaluationTimer = new EvaluationTimer(System::nanoTime);
+  private final ServiceLoop loop = new ServiceLoop();
 
   private final HeapTrim heap = HeapTrim.ofMany();
 
@@ -64,8 +64,7 @@ final class FleetSidecar implements AutoCloseable {
   private @Nullable SidecarListener listener;
   private volatile FleetPlan plan;
   private List<String> faults = List.of();
-  private volatile boolean stopping;
-  private volatile boolean reload;
+  private long steps;
 
   private FleetSidecar(
       SidecarOptions options,
@@ -125,12 +124,12 @@ final class FleetSidecar implements AutoCloseable {
   }
 
   private static FleetPlan awaited(FleetFiles files, NoticeLog log) throws InterruptedException {
-    for (boolean told = false; ; told = true) {
+    for (boolean logged = false; ; logged = true) {
       try {
         return files.read();
       } catch (UsageException missing) {
-        if (!told) {
-          log.say("clusters", "clusters: " + missing.getMessage() + "; waiting for it");
+        if (!logged) {
+          log.write("clusters", "clusters: " + missing.getMessage() + "; waiting for it");
         }
         TimeUnit.SECONDS.sleep(1);
       }
@@ -190,15 +189,15 @@ final class FleetSidecar implements AutoCloseable {
     targets.use(now.modules());
     now.faults().stream()
         .filter(fault -> !faults.contains(fault))
-        .forEach(fault -> log.say("clusters " + fault, fault));
+        .forEach(fault -> log.write("clusters " + fault, fault));
     faults = now.faults();
-    now.exposure().ifPresent(warning -> log.say("exposure", "clusters: " + warning));
+    now.exposure().ifPresent(warning -> log.write("exposure", "clusters: " + warning));
   }
 
   /** Runs until a signal ends it. */
   void run() throws InterruptedException {
-    StopSignals.handleService(this::requestStop, this::requestReload, () -> {});
-    log.say(
+    StopSignals.handleService(loop::requestStop, loop::requestReload, () -> {});
+    log.write(
         "start",
         "version "
             + Version.number()
@@ -209,67 +208,47 @@ final class FleetSidecar implements AutoCloseable {
             + " of "
             + options.fleet().clusters()
             + (listener == null ? "" : "; " + listener.state()));
-    for (int second = 1; !stopping; second++) {
-      try {
-        look(second);
-      } catch (RuntimeException defect) {
-        log.say("defect", "defect in etcd-probe, please report it: " + defect);
-      }
-      log.tick();
-      evaluationTimer.await(SECOND_NANOS);
-    }
-    log.say("end", "ending");
+    loop.run(this::look, () -> SECOND_NANOS, log, heap);
   }
 
-  private void look(int second) {
-    if (reload || (second % LOOK_AT_FILES == 0 && files.changed())) {
+  private void look(boolean reload) {
+    boolean filesDue = ++steps % LOOK_AT_FILES == 0;
+    if (reload || (filesDue && files.changed())) {
       if (reload) {
         events.reopen();
       }
-      reload = false;
       readAgain();
     }
     if (listener != null) {
-      listener.tell(log);
+      listener.logChanges(log);
     }
-    if (second % LOOK_AT_FILES == 0) {
+    if (filesDue) {
       targets.forget();
       reported
           .keySet()
           .retainAll(
               everything().clusters().stream().map(ClusterState::name).collect(Collectors.toSet()));
     }
-    heap.look();
   }
 
   private void readAgain() {
     try {
       follow(files.read());
-      log.say(
+      log.write(
           "reload",
           "clusters read again; watching "
               + Quantity.count(plan.clusters().size(), "cluster", "clusters"));
     } catch (UsageException refused) {
-      log.say("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
+      log.write("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
     }
   }
 
-  private void requestStop() {
-    stopping = true;
-    evaluationTimer.wake();
-  }
-
-  private void requestReload() {
-    reload = true;
-    evaluationTimer.wake();
-  }
-
-  /** Tells what changed in a cluster. Called on one thread for each cluster. */
+  /** Reports what changed in a cluster. Called on one thread for each cluster. */
   private void judged(ClusterState cluster) {
     ClusterState before = reported.get(cluster.name());
     String trouble = cluster.newTrouble(before);
     if (!trouble.isEmpty()) {
-      log.say("trouble " + cluster.name(), cluster.name() + ": " + trouble);
+      log.write("trouble " + cluster.name(), cluster.name() + ": " + trouble);
     }
     WatchReport report = cluster.report();
     if (report == null) {

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *     it was done; null if that was not measured
  * @param timeline how the measured time went: a point for about each second, for several seconds in
  *     a long run; an object with a column for each figure
- * @param samplesPerIndependent how many samples say as much about another run as one independent
- *     sample would; compare needs it
+ * @param samplesPerIndependent how many samples carry as much information about another run as one
+ *     independent sample would; compare needs it
  */
 public record DiskReport(
     Tool tool,
@@ -86,7 +86,7 @@ public record DiskReport(
             .anyMatch(
                 reason -> reason.status().compareTo(Status.WARN) >= 0 && reason.decision() != null);
     return host.otherWriters().stream()
-        .filter(writer -> slow && writer.bytes() >= workload.writtenBytes())
+        .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)
         .toList();
   }
