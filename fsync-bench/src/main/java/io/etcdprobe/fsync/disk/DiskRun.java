@@ -216,7 +216,10 @@ public final class DiskRun implements AutoCloseable {
       ReportBuilder report =
           new ReportBuilder(options, toolVersion, target, currentWarnings(), running, noise);
       BurstRun ended = burst(running, workload.writer(), observer);
+      Volume atEnd = null;
       if (!running.abandoned() && (ended == null || !ended.abandoned())) {
+        // The space of our own files, once they are removed, would hide that the volume was full.
+        atEnd = volume();
         workload.writer().close();
       }
       String shortage = space.shortage();
@@ -224,7 +227,7 @@ public final class DiskRun implements AutoCloseable {
         removeFiles();
         report.add(new TargetWarning(TargetWarning.SPACE_TAKEN, shortage, true));
       }
-      return report(running, ended, workload, report);
+      return report(running, ended, workload, report, atEnd);
     }
   }
 
@@ -264,7 +267,11 @@ public final class DiskRun implements AutoCloseable {
   }
 
   private DiskReport report(
-      MeasuredRun ended, @Nullable BurstRun burst, Workload workload, ReportBuilder report)
+      MeasuredRun ended,
+      @Nullable BurstRun burst,
+      Workload workload,
+      ReportBuilder report,
+      @Nullable Volume atEnd)
       throws ProbeException {
     Throwable defect = ended.defect() != null || burst == null ? ended.defect() : burst.defect();
     if (defect != null) {
@@ -273,7 +280,7 @@ public final class DiskRun implements AutoCloseable {
     PosixException failure =
         ended.failure() != null || burst == null ? ended.failure() : burst.failure();
     if (failure != null && !DiskFault.isResult(failure)) {
-      throw DiskFault.cannotMeasure(failure, options.directory(), ended.loop.proposals(), volume());
+      throw DiskFault.cannotMeasure(failure, options.directory(), ended.loop.proposals(), atEnd);
     }
     return report.build(workload, burst == null ? ended.rate() : burst.rate(), failure);
   }

@@ -217,7 +217,10 @@ class FaultsTest {
     probe.until("files", this::writing);
     Path filler = directory.resolve("filler");
     // dd must end with an error, because it fills the file system.
-    command("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
+    // It must be quick too: after a second the run would notice it, and end before a write fails.
+    command(
+        Priority.raised(List.of("dd", "if=/dev/zero", "of=" + filler, "bs=1M"))
+            .toArray(String[]::new));
     Result result = probe.await();
 
     oneLineAnywhere(result, "ran out of space after");
