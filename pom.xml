@@ -66,6 +66,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <simpleclient.version>0.16.0</simpleclient.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <xz.version>1.12</xz.version>
   </properties>
 
@@ -144,6 +145,11 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>
@@ -477,6 +483,8 @@
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                <argument>-XX:+UseParallelGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/format/google-java-format.jar</argument>
                 <argument>${project.basedir}/build/FormatSources.java</argument>

@@ -63,10 +63,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
       <!-- jetcd's libraries log through it; whatever they have to say is told by the outcomes. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

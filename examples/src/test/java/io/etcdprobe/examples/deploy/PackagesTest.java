@@ -139,6 +139,9 @@ class PackagesTest {
 
   private static Tool.Result inLayers(Path file, String steps) throws Exception {
     return Tool.run(
+        // The package makes its caches with nice 19, which gets no processor beside other tests.
+        "nice",
+        "--adjustment=-19",
         "unshare",
         "--mount",
         "--propagation=private",
