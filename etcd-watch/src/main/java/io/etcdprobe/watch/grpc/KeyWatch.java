@@ -99,6 +99,15 @@ public final class KeyWatch {
     this.bytes = bytes;
   }
 
+  /** The nanoseconds from the begin of this watch to the next that keep the limits a second. */
+  public static long leastPeriodNanos(KeyActivity counted) {
+    double changes = counted.putsPerSecond() + counted.deletesPerSecond();
+    return Math.round(
+        counted.watchedNanos()
+            * Math.max(
+                counted.bytesPerSecond() / BYTES.perSecond(), changes / CHANGES.perSecond()));
+  }
+
   /** Ends the watch early, from another thread. What was counted until then is its result. */
   public void stop() {
     stopped.countDown();

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -161,5 +162,15 @@ class KeyWatchTest {
     error(watch("reader", KeyWatch.BYTES).run("", LONG), Kind.FORBIDDEN);
     answer(watch("reader", KeyWatch.BYTES).run("/registry/", 1));
     assertThat(watch(null, KeyWatch.BYTES).run("", LONG).ok()).isFalse();
+  }
+
+  @Test
+  void shouldKeepItsLimitsOverRepeatedWatches() {
+    long second = 1_000_000_000L;
+
+    assertThat(KeyWatch.leastPeriodNanos(new KeyActivity(second, 20, 0, 20e6, 0, List.of())))
+        .isEqualTo(5 * second);
+    assertThat(KeyWatch.leastPeriodNanos(new KeyActivity(second, 4e4, 2e4, 1e6, 0, List.of())))
+        .isEqualTo(6 * second);
   }
 }

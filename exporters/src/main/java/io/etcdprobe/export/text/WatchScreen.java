@@ -52,6 +52,23 @@ public final class WatchScreen implements AutoCloseable {
     draw(page);
   }
 
+  /** The same with plain text. A line that is too long goes on in the next one. */
+  public void show(String text) {
+    StringBuilder page = new StringBuilder();
+    int column = 0;
+    for (int character : text.codePoints().toArray()) {
+      // From here on a character may take two columns.
+      int width = character >= 0x1100 ? 2 : 1;
+      column = character == '\n' ? 0 : column + width;
+      if (column > style.width()) {
+        page.append('\n');
+        column = width;
+      }
+      page.appendCodePoint(character);
+    }
+    draw(page);
+  }
+
   private synchronized void draw(StringBuilder page) {
     if (closed) {
       return;

@@ -79,6 +79,15 @@ class WatchScreenTest {
     assertThat(terminal.size()).isZero();
   }
 
+  @Test
+  void shouldReplaceTextWithLinesLongerThanTheTerminal() {
+    WatchScreen screen = screen();
+    screen.show("a".repeat(200));
+    screen.show("b".repeat(81));
+
+    assertThat(String.join("\n", shown("$")).strip()).isEqualTo("$\n" + "b".repeat(80) + "\nb");
+  }
+
   private WatchScreen screen() {
     return new WatchScreen(
         new PrintStream(terminal, false, StandardCharsets.UTF_8),

@@ -26,6 +26,11 @@ public final class TextOrJson {
       description = "what to print (default: ${DEFAULT-VALUE})")
   private Form form;
 
+  /** Whether text is printed. */
+  public boolean isText() {
+    return form == Form.text;
+  }
+
   /**
    * Prints a result to standard output in the chosen form.
    *

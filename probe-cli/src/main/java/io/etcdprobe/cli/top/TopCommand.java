@@ -4,6 +4,7 @@ import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
+import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.TextOrJson;
 import io.etcdprobe.cli.common.UsageException;
@@ -17,11 +18,25 @@ import io.etcdprobe.core.keys.TopReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.WatchScreen;
 import io.etcdprobe.export.top.TopText;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.posix.Terminal;
+import io.etcdprobe.watch.grpc.KeyWatch;
 import io.etcdprobe.watch.load.TopReader;
 import io.etcdprobe.watch.loop.MemberSources;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +81,13 @@ public final class TopCommand extends ProbeCommand {
       description = "count only keys that begin so, for example /registry/ (default: all)")
   private String prefix;
 
+  @Option(names = "--live", description = "count again and again, until Ctrl-C")
+  private boolean live;
+
   @Mixin private final TextOrJson format = new TextOrJson();
+
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private volatile @Nullable TopReader reader;
 
   @Override
   public Integer call() throws Exception {
@@ -74,27 +95,92 @@ public final class TopCommand extends ProbeCommand {
     if (length.isZero()) {
       throw new UsageException("--for: 0 counts nothing; give for example 10s");
     }
-    TopReport report = read();
-    format.print(out -> TopText.print(report, out), out -> DocumentType.TOP.write(report, out));
-    return ExitStatus.OK;
-  }
-
-  private TopReport read() throws Exception {
+    if (live && length.compareTo(Duration.ofSeconds(1)) < 0) {
+      throw new UsageException("--for: with --live, less than 1s would burden the member");
+    }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     try (MemberSources sources = access.sources(settings)) {
-      TopReader reader = new TopReader(sources, AccessOptions.uris(settings));
-      StopSignals.handle(reader::stop, () -> {});
-      ReadResult<TopReport> result =
-          reader.read(Tool.version(Version.number()), prefix, length.toNanos());
-      TopReport report = result.answer();
-      ReadError error = result.error();
+      List<URI> endpoints = AccessOptions.uris(settings);
+      StopSignals.handle(this::stop, () -> {});
+      ReadResult<TopReport> first = read(sources, endpoints);
+      TopReport report = first.answer();
       if (report == null) {
-        throw new ProbeException(error == null ? "no answer" : error.text());
+        throw new ProbeException(reason(first));
       }
-      return report;
+      if (live) {
+        repeat(first, sources, endpoints);
+      } else {
+        format.print(out -> TopText.print(report, out), out -> DocumentType.TOP.write(report, out));
+      }
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+    return ExitStatus.OK;
+  }
+
+  private void repeat(ReadResult<TopReport> first, MemberSources sources, List<URI> endpoints)
+      throws Exception {
+    try (WatchScreen screen =
+        new WatchScreen(
+            System.out, Screen.style(true), ZoneId.systemDefault(), Terminal.STDOUT::rows)) {
+      ReadResult<TopReport> result = first;
+      do {
+        show(result, screen);
+        TopReport report = result.answer();
+        long period =
+            Math.max(
+                length.toNanos(), report == null ? 0 : KeyWatch.leastPeriodNanos(report.keys()));
+        if (!stopped.await(
+            result.startNanos() + period - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          result = read(sources, endpoints);
+        }
+        // A count that a signal cut short does not replace a whole one.
+      } while (stopped.getCount() > 0);
+    }
+  }
+
+  private void show(ReadResult<TopReport> result, WatchScreen screen)
+      throws IOException, ProbeException {
+    TopReport report = result.answer();
+    if (format.isText() && Terminal.STDOUT.interactive()) {
+      screen.show(report == null ? reason(result) : text(report));
+    } else if (report == null) {
+      System.err.println("etcd-probe: " + reason(result));
+    } else {
+      format.print(
+          out -> out.println(text(report)), out -> DocumentType.TOP.writeLine(report, out));
+    }
+  }
+
+  private static String text(TopReport report) {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    TopText.print(report, new PrintStream(text, true, StandardCharsets.UTF_8));
+    return report.time().truncatedTo(ChronoUnit.SECONDS)
+        + "\n"
+        + text.toString(StandardCharsets.UTF_8);
+  }
+
+  private static String reason(ReadResult<TopReport> failed) {
+    ReadError error = failed.error();
+    return error == null ? "no answer" : error.text();
+  }
+
+  private ReadResult<TopReport> read(MemberSources sources, List<URI> endpoints)
+      throws InterruptedException {
+    TopReader next = new TopReader(sources, endpoints);
+    reader = next;
+    if (stopped.getCount() == 0) {
+      next.stop();
+    }
+    return next.read(Tool.version(Version.number()), prefix, length.toNanos());
+  }
+
+  private void stop() {
+    stopped.countDown();
+    TopReader running = reader;
+    if (running != null) {
+      running.stop();
     }
   }
 }

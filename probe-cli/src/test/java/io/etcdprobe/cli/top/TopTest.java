@@ -12,12 +12,14 @@ import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The command on a real member to which somebody writes. */
 class TopTest {
@@ -105,5 +107,48 @@ class TopTest {
     assertThat(result.out()).isEmpty();
     assertThat(result.errLines()).hasSize(1);
     assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
+  }
+
+  @Test
+  void shouldNotRepeatMoreThanOnceASecond() {
+    Result result = ProbeProcess.inside("top", "--live", "--for=10ms");
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("less than 1s");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  void shouldPrintALineForEachCountUntilASignal(
+      EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path scratch) throws Exception {
+    build.require();
+    try (EtcdMember member = EtcdMember.launch(build, scratch)) {
+      EtcdMember.awaitHealthy(member.url());
+      ProbeProcess top =
+          ProbeProcess.start(
+              scratch,
+              List.of(),
+              "top",
+              "--live",
+              "--for=1s",
+              "--format=json",
+              "--endpoints=" + member.url());
+      try {
+        long deadline = System.nanoTime() + 60_000_000_000L;
+        while (top.printed().lines().filter(line -> line.contains("pods/shop/a")).count() < 2) {
+          assertThat(top.alive() && System.nanoTime() < deadline).as(top.said()).isTrue();
+          member.put("/registry/pods/shop/a", new byte[100]);
+          Thread.sleep(100); // the pace of the load
+        }
+      } finally {
+        top.signal("TERM");
+      }
+      Result result = top.await();
+
+      assertThat(result.status()).as(result.text()).isZero();
+      for (String line : result.out().lines().toList()) {
+        assertThat(MAPPER.readTree(line).at("/schema").asText()).isEqualTo("etcd-probe/top/v1");
+      }
+    }
   }
 }
