@@ -38,7 +38,7 @@ public final class FleetReports {
     WatchReport report = report(1);
     Contributor backup =
         new Contributor(
-            Use.DISK_WRITES, "tar", 4711, "backup.service", null, null, 31e6, 0.94, NOW);
+            Use.DISK_WRITES, "tar", 4711, "backup.service", null, null, 31e6, 0.94, NOW, null);
     Finding named =
         report
             .findings()

@@ -128,7 +128,8 @@ public final class SidecarReports {
                         null,
                         31e6,
                         0.94,
-                        WatchReports.NOW.minusSeconds(6)))));
+                        WatchReports.NOW.minusSeconds(6),
+                        Contributor.Confidence.HIGH))));
     WatchReport watch =
         WatchReports.report(
             names[0],

@@ -157,6 +157,7 @@ public final class WatchReports {
                       evil,
                       1e300,
                       null,
+                      null,
                       null))));
     }
     return new WatchReport(

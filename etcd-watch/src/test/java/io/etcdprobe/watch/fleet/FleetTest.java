@@ -180,7 +180,8 @@ class FleetTest {
             null,
             31e6,
             0.94,
-            clock.instant().plusSeconds(20));
+            clock.instant().plusSeconds(20),
+            null);
     Finding stalls =
         new Finding(
             "m2",

@@ -111,7 +111,8 @@ class SidecarsTest {
     Finding slow = finding("m2", Cause.DISK_SLOW, Severity.WARNING, clock.instant());
     Finding stall = finding("m2", Cause.DISK_STALL, Severity.WARNING, clock.instant());
     Contributor tar =
-        new Contributor(Use.DISK_WRITES, "tar", 7, null, null, null, 31e6, 0.94, clock.instant());
+        new Contributor(
+            Use.DISK_WRITES, "tar", 7, null, null, null, 31e6, 0.94, clock.instant(), null);
     found = List.of(stall.with("Meanwhile tar ...", List.of(tar)));
     assertThat(completed(slow, stall).findings())
         .allSatisfy(finding -> assertThat(finding.contributors()).containsExactly(tar));

@@ -96,6 +96,7 @@ final class SidecarPage implements AutoCloseable {
                     null,
                     31e6,
                     0.94,
+                    null,
                     null)));
     WatchReport watch =
         new WatchReport(

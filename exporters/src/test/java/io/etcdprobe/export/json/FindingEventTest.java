@@ -39,7 +39,16 @@ class FindingEventTest {
     WatchReport unknown = at(0, Severity.WARNING);
     Contributor backup =
         new Contributor(
-            Contributor.Use.DISK_WRITES, "backup", 7, null, null, null, 31e6, 0.94, null);
+            Contributor.Use.DISK_WRITES,
+            "backup",
+            7,
+            null,
+            null,
+            null,
+            31e6,
+            0.94,
+            null,
+            Contributor.Confidence.HIGH);
     WatchReport known =
         unknown.withFindings(
             List.of(unknown.findings().getFirst().with("Meanwhile backup wrote", List.of(backup))));
@@ -48,6 +57,7 @@ class FindingEventTest {
     JsonNode attributed = written(known).getFirst();
     assertThat(attributed.get("event").asText()).isEqualTo("attributed");
     assertThat(attributed.at("/contributors/0/process").asText()).isEqualTo("backup");
+    assertThat(attributed.at("/contributors/0/confidence").asText()).isEqualTo("high");
     assertThat(attributed.get("text").asText()).isEqualTo("slow. Meanwhile backup wrote");
     assertThat(kinds(known)).isEmpty();
   }

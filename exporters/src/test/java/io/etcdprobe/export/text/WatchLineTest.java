@@ -87,7 +87,8 @@ class WatchLineTest {
   void shouldNameWhoDisturbsAMemberAsSoonAsThatIsKnown() {
     Finding before = finding("m1", Cause.DISK_SLOW, Severity.WARNING, "slow");
     Contributor tar =
-        new Contributor(Contributor.Use.DISK_WRITES, "tar", 7, null, null, null, 3e7, 0.9, null);
+        new Contributor(
+            Contributor.Use.DISK_WRITES, "tar", 7, null, null, null, 3e7, 0.9, null, null);
     Finding after = before.with("Meanwhile tar wrote 30 MB/s to the same device", List.of(tar));
 
     assertThat(WatchLine.changes(found(before), found(after)))

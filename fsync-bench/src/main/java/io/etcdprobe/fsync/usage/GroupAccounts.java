@@ -89,6 +89,10 @@ final class GroupAccounts {
       Path top = root.resolve(source.folder);
       if (isOfMachine(top, source)) {
         walk(top, "", source, disks, 0);
+        if (source == Source.BLOCK && file.read(top, source.file)) {
+          // Newer kernels count only for disks that have had a limit.
+          seesDisk &= block(file.text(), disks, "Write") > 0;
+        }
       }
     }
     List<Usage> users = new ArrayList<>();

@@ -242,11 +242,13 @@ final class ProcessAccounts {
     // A process is moved to its group after it has begun.
     String group = isLarge(grown, seconds) ? group(proc.resolve(Integer.toString(pid))) : "";
     process.group = group.isEmpty() ? process.group : group;
+    boolean noFiles = process.written != null && process.written.isEmpty();
     return new Usage(
         new Account(process.name, process.group),
         pid,
         from,
-        new Amounts(written, read, grown.processorNanos(), grown.memoryBytes()));
+        new Amounts(written, read, grown.processorNanos(), grown.memoryBytes()),
+        noFiles ? grown.writtenBytes() - written : 0);
   }
 
   /**

@@ -23,6 +23,9 @@ final class ReadingPace {
 
   private static final long CLOSE_LONGEST_NANOS = 5 * SECOND;
 
+  /** A reading so long after the first one shows what is usual, however costly that one was. */
+  private static final long BASELINE_NANOS = 5 * SECOND;
+
   /** How long one reason lasts. */
   private static final long CLOSE_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -42,14 +45,13 @@ final class ReadingPace {
   private static final double WEIGHT = 0.01;
 
   private long looks;
-  private double usualBytes;
-  private double usualNanos;
-  private boolean busy;
+  private final Load disks = new Load(2, 2e6);
+  private final Load processors = new Load(1.5, 0.5e9);
   private long busyUntil;
   private long wrongUntil;
   private long looked;
+  private long baselineAt;
   private long saved = MOST_SAVED_NANOS;
-  private long news = -NEWS_NANOS;
   private long last;
   private long took;
   private boolean hasRead;
@@ -61,36 +63,26 @@ final class ReadingPace {
    * @param perSecond what was used of the disks and the processors in the last second
    */
   boolean due(long nanoTime, boolean wrong, Amounts perSecond) {
-    double bytes = (double) perSecond.writtenBytes() + perSecond.readBytes();
-    double nanos = perSecond.processorNanos();
-    // What is usual is unknown at first.
-    boolean busier =
-        looks > 0 && (bytes > 2 * usualBytes + 2e6 || nanos > 1.5 * usualNanos + 0.5e9);
     saved = Math.min(MOST_SAVED_NANOS, saved + (looks == 0 ? 0 : (nanoTime - looked) / CALM_PART));
     looked = nanoTime;
     if (wrong) {
       wrongUntil = nanoTime + CLOSE_NANOS;
     }
-    boolean first = false;
     if (looks == 0) {
       // What was used before a problem has to be known, even if it begins soon.
+      baselineAt = nanoTime + BASELINE_NANOS;
       busyUntil = nanoTime + CLOSE_NANOS;
     }
-    if (busier && !busy) {
-      busyUntil = nanoTime + CLOSE_NANOS;
-      first = nanoTime - news >= NEWS_NANOS;
-      news = first ? nanoTime : news;
-    }
-    busy = busier;
-    // In the first minutes it is the mean of all, or the usual load would look like news.
-    double weight = Math.max(WEIGHT, 1.0 / ++looks);
-    usualBytes += weight * (bytes - usualBytes);
-    usualNanos += weight * (nanos - usualNanos);
+    boolean ofDisks =
+        disks.isNews(nanoTime, (double) perSecond.writtenBytes() + perSecond.readBytes());
+    boolean ofProcessors = processors.isNews(nanoTime, (double) perSecond.processorNanos());
+    looks++;
     long pause =
         nanoTime - wrongUntil < 0 || (nanoTime - busyUntil < 0 && saved > took)
             ? Math.clamp(CLOSE_PART * took, 0, CLOSE_LONGEST_NANOS)
             : Math.clamp(CALM_PART * took, CALM_NANOS, CALM_LONGEST_NANOS);
-    return !hasRead || first || nanoTime - last >= pause;
+    boolean baseline = nanoTime - baselineAt >= 0 && last - baselineAt < 0;
+    return !hasRead || baseline || ofDisks || ofProcessors || nanoTime - last >= pause;
   }
 
   /** Takes when a reading began, and how long it took. */
@@ -99,5 +91,36 @@ final class ReadingPace {
     last = nanoTime;
     took = nanos;
     saved -= nanoTime - busyUntil < 0 && nanoTime - wrongUntil >= 0 ? nanos : 0;
+  }
+
+  /** The use of one resource. Busy processors must not hide the begin of a job on the disks. */
+  private final class Load {
+    private final double factor;
+    private final double margin;
+    private double usual;
+    private boolean busy;
+    private long news = -NEWS_NANOS;
+
+    Load(double factor, double margin) {
+      this.factor = factor;
+      this.margin = margin;
+    }
+
+    /** Takes the use of a second, and returns whether to read at once. */
+    boolean isNews(long nanoTime, double perSecond) {
+      // What is usual is unknown at first.
+      boolean busier = looks > 1 && perSecond > factor * usual + margin;
+      boolean first = false;
+      if (busier && !busy) {
+        busyUntil = nanoTime + CLOSE_NANOS;
+        first = nanoTime - news >= NEWS_NANOS;
+        news = first ? nanoTime : news;
+      }
+      busy = busier;
+      // In the first minutes it is the mean of all, or the usual load would look like news.
+      // The first look has no second before it, so the next one replaces it.
+      usual += Math.max(WEIGHT, 1.0 / Math.max(1, looks)) * (perSecond - usual);
+      return first;
+    }
   }
 }

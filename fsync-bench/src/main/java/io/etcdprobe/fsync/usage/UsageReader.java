@@ -36,7 +36,7 @@ public final class UsageReader {
   private final GroupAccounts groups;
   private final PodNames pods;
   private final KernelFile file = new KernelFile();
-  private final long[] stat = new long[7];
+  private final long[] stat = new long[14];
   private final ReadingPace pace = new ReadingPace();
   private final UsageHistory ofProcesses = new UsageHistory();
   private final UsageHistory ofGroups = new UsageHistory();
@@ -49,6 +49,10 @@ public final class UsageReader {
   private boolean onlyDisks;
   private Amounts total = Amounts.NONE;
   private long totalAt;
+
+  /** Bytes since the machine's start; -1 before the first reading of these disks. */
+  private long discarded = -1;
+
   private volatile Sight sight = Sight.NONE;
   private volatile boolean wrong;
 
@@ -81,7 +85,10 @@ public final class UsageReader {
    */
   public void look(HostReading host, long nanoTime) {
     follow(host.device() == null ? "" : host.device().name());
+    long discardedBefore = discarded;
     Amounts now = total(host);
+    ofProcesses.discarded(
+        nanoTime, discardedBefore < 0 ? 0 : (discarded - discardedBefore) / copies);
     long dirty = dirtyBytes();
     ofProcesses.total(nanoTime, once(now), dirty);
     ofGroups.total(nanoTime, now, dirty);
@@ -112,6 +119,7 @@ public final class UsageReader {
       return;
     }
     device = name;
+    discarded = -1;
     Disks known = new Disks(proc, sys);
     disks = known.under(name);
     copies = known.copies(name);
@@ -139,15 +147,20 @@ public final class UsageReader {
     return physical;
   }
 
-  /** What the disks and the processors have done since the machine's start. */
+  /**
+   * What the disks and the processors have done since the machine's start. Sets {@link #discarded}.
+   */
   private Amounts total(HostReading host) {
     long written = 0;
     long read = 0;
+    discarded = 0;
     for (String disk : disks) {
       if (file.read(sys.resolve("class/block").resolve(disk), "stat")) {
         file.numbers(0, stat);
         read += Math.max(0, stat[2]) * SECTOR_BYTES;
         written += Math.max(0, stat[6]) * SECTOR_BYTES;
+        // Linux has this field since 4.18.
+        discarded += Math.max(0, stat[13]) * SECTOR_BYTES;
       }
     }
     Long busy = host.busyNanos();
@@ -156,8 +169,10 @@ public final class UsageReader {
 
   /** A process's account has each write once; those of groups have all copies, as the disks do. */
   private Amounts once(Amounts ofDisks) {
-    return new Amounts(
-        ofDisks.writtenBytes() / copies, ofDisks.readBytes(), ofDisks.processorNanos(), 0);
+    return copies == 1
+        ? ofDisks
+        : new Amounts(
+            ofDisks.writtenBytes() / copies, ofDisks.readBytes(), ofDisks.processorNanos(), 0);
   }
 
   /** What the kernel has yet to write to all disks (proc_meminfo(5)). */

@@ -26,8 +26,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What disturbs members in public reports, played second by second on a recorded machine. Each play
- * has a member that writes 1 MB/s. Its finding begins at second 130.
+ * What disturbs members, played second by second on a recorded machine. Each play has a member that
+ * writes 1 MB/s. Its finding begins at second 130.
+ *
+ * <p>Two plays follow public reports, with rates of our own: <a
+ * href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a>
+ * and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
  */
 class CulpritsTest {
 
@@ -39,6 +43,10 @@ class CulpritsTest {
       "kubepods.slice/kubepods-pod" + POD.replace('-', '_') + ".slice/cri-containerd-" + CONTAINER;
 
   private static final String ONE_DISK = "31 1 254:0 / / rw - ext4 /dev/vda rw\n";
+  private static final String UNACCOUNTED =
+      "The disk was used more than before; the processes' accounts do not show by whom";
+  private static final String DISCARDED =
+      "The disk discarded 10 GB, more than before: look for fstrim or deleted files";
   private static final String AS_BEFORE =
       "The processes here used the disk no more than before: look at the storage below it and its"
           + " other users";
@@ -115,7 +123,8 @@ class CulpritsTest {
             "two jobs at the same time",
             DISK_SLOW,
             "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63 % of all,"
-                + " beginning 3 s before; import (import.service) wrote 40 MB/s to it, 36 % of all",
+                + " beginning 3 s before (high confidence); import (import.service) wrote 40 MB/s"
+                + " to it, 36 % of all, beginning 3 s before (medium confidence)",
             job("import").writes(40).during(128, 999),
             job("restore").writes(70).during(128, 999)),
         play(
@@ -137,7 +146,49 @@ class CulpritsTest {
             DISK_SLOW,
             AS_BEFORE,
             job("innocent").writes(200).during(127, 999).in("/backup/x")),
-        play("a large file that is deleted, or a slow storage below", DISK_STALL, AS_BEFORE),
+        play("a slow storage below", DISK_STALL, AS_BEFORE),
+        play(
+            "fstrim, or a large file that is deleted",
+            DISK_STALL,
+            DISCARDED,
+            job("fstrim").discards(5000).during(129, 131)),
+        play(
+            "a backup that deletes the one before",
+            DISK_STALL,
+            DISCARDED + ". Meanwhile backup (backup.service) wrote 31 MB/s",
+            job("rm").discards(10_000).during(124, 125),
+            job("backup").writes(31).during(125, 999)),
+        play("as many discards all day", DISK_STALL, AS_BEFORE, job("cache").discards(50)),
+        play(
+            "a deleted WAL file",
+            DISK_STALL,
+            AS_BEFORE,
+            job("purge").discards(64).during(129, 130)),
+        play(
+            "two runs of dd",
+            DISK_STALL,
+            "Meanwhile dd (dd.service) wrote 100 MB/s",
+            job("dd").writes(50).during(126, 999),
+            job("dd").writes(50).during(126, 999)),
+        play(
+            "short jobs on both disks, whose files are never seen",
+            DISK_STALL,
+            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97 % of all,"
+                + " beginning 3 s before (low confidence)",
+            job("short").writes(30).during(128, 131).closingFiles(),
+            job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
+        play(
+            "two such jobs that cannot be told apart",
+            DISK_STALL,
+            UNACCOUNTED,
+            job("short").writes(30).during(128, 131).closingFiles(),
+            job("innocent").writes(30).during(128, 131).in("/backup/x").closingFiles()),
+        play(
+            "such a job on another disk, while the machine swaps",
+            DISK_STALL,
+            UNACCOUNTED,
+            RecordedJob.of("", "").writes(20).during(127, 999),
+            job("innocent").writes(30).during(127, 999).in("/backup/x").closingFiles()),
         play(
             "a temporary file that is deleted, before the machine swaps",
             DISK_SLOW,
@@ -220,6 +271,7 @@ class CulpritsTest {
         }
         all = all.plus(atDevice(job, second));
         dirty += job.dirtyBytes(second);
+        machine.discards(job.discardedBytes(second));
       }
       machine.dirty(dirty);
       reader.look(machine.second(all), second * SECOND);
@@ -247,7 +299,7 @@ class CulpritsTest {
       RecordedMachine.write(machine.proc.resolve(pid + "/mountinfo"), ONE_DISK);
     } else if (job.onlyReads()) {
       machine.reads(pid, job.file);
-    } else {
+    } else if (!job.closesFiles) {
       machine.writes(pid, job.file);
     }
   }

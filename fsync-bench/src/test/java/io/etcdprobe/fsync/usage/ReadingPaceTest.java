@@ -3,6 +3,8 @@ package io.etcdprobe.fsync.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.usage.Amounts;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** How often the accounts of all processes are read. */
@@ -52,5 +54,22 @@ class ReadingPaceTest {
     }
 
     assertThat(readings * READING).isLessThan(3600 * SECOND / 3900);
+  }
+
+  /** Neither the usual writes nor the processors use up the reading that is made at once. */
+  @Test
+  void shouldReadAtTheBeginOfAJobOnTheDiskOfABusyMachine() {
+    ReadingPace costly = new ReadingPace();
+    List<Integer> read = new ArrayList<>();
+    for (int second = 0; second < 14; second++) {
+      Amounts used =
+          new Amounts(second < 10 ? 20_000_000 : 60_000_000, 0, second < 3 ? 0 : 2_000_000_000, 0);
+      if (costly.due(second * 1_000_000_000L, false, second == 0 ? Amounts.NONE : used)) {
+        costly.read(second * 1_000_000_000L, 100_000_000);
+        read.add(second);
+      }
+    }
+
+    assertThat(read).containsExactly(0, 3, 5, 10);
   }
 }

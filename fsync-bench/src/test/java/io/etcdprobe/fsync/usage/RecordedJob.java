@@ -9,6 +9,8 @@ final class RecordedJob {
   final String group;
   String file = "/var/data";
   int delay;
+  boolean closesFiles;
+  private long discarded;
   private int deleted = Integer.MAX_VALUE;
   private Amounts each = Amounts.NONE;
   private int from = 1;
@@ -35,6 +37,21 @@ final class RecordedJob {
 
   RecordedJob reads(double megabytes) {
     each = each.plus(new Amounts(0, Math.round(megabytes * 1e6), 0, 0));
+    return this;
+  }
+
+  RecordedJob discards(double megabytes) {
+    discarded = Math.round(megabytes * 1e6);
+    return this;
+  }
+
+  long discardedBytes(int second) {
+    return second >= from && second < to ? discarded : 0;
+  }
+
+  /** It can write to both disks, and its file is closed at each reading. */
+  RecordedJob closingFiles() {
+    closesFiles = true;
     return this;
   }
 

@@ -31,6 +31,7 @@ final class RecordedMachine {
   private String device = "vda";
   private long written;
   private long read;
+  private long discarded;
   private long busyNanos;
 
   RecordedMachine(Path root) throws IOException {
@@ -160,7 +161,8 @@ final class RecordedMachine {
     busyNanos += used.processorNanos();
     write(
         sys.resolve("devices/vda/stat"),
-        "1 0 %d 0 1 0 %d 0 0 0 0 0 0 0 0 0 0\n".formatted(read / 512, written / 512));
+        "1 0 %d 0 1 0 %d 0 0 0 0 0 0 %d 0 0 0\n"
+            .formatted(read / 512, written / 512, discarded / 512));
     return new HostReading(
         new HostReading.Volume(1, 1, null, false, List.of()),
         2,
@@ -176,6 +178,11 @@ final class RecordedMachine {
         proc.resolve("meminfo"),
         "MemTotal:  8000000 kB\nDirty:  %d kB\nWriteback:   0 kB\nWritebackTmp:  0 kB\n"
             .formatted(bytes / 1024));
+  }
+
+  /** The disk vda discards so much in the next second. */
+  void discards(long bytes) {
+    discarded += bytes;
   }
 
   UsageReader reader() {

@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads trees as kernels, systemd and container runtimes have them, while a job writes. */
 class UsageReaderTest {
@@ -29,6 +31,9 @@ class UsageReaderTest {
 
   private static final int STALL = 64;
   private static final long BYTES = 30_000_000;
+  private static final String NOT_ALL =
+      "The disk was used more than before; the processes' accounts do not show by whom,"
+          + " as etcd-probe may not read all of them";
 
   @TempDir Path root;
   private RecordedMachine machine;
@@ -99,7 +104,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100 % of"
-                + " all, beginning 4 s before");
+                + " all, beginning 4 s before (medium confidence)");
   }
 
   /** systemd and container runtimes move a process to its group after they have started it. */
@@ -185,7 +190,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile stress (session-1.scope) used 1.9 processors, 95 % of all, beginning 4 s"
-                + " before");
+                + " before (medium confidence)");
   }
 
   /** Without the right to read /proc/PID/io, as in a pod with the host's control groups. */
@@ -221,7 +226,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile container backup of pod jobs/nightly-1 wrote 30 MB/s to the same device,"
-                + " 100 % of all, beginning 4 s before");
+                + " 100 % of all, beginning 4 s before (medium confidence)");
   }
 
   /** Version 2 may be mounted beside, for systemd alone. */
@@ -245,7 +250,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile backup.service wrote 30 MB/s to the same device, 100 % of all, beginning 4 s"
-                + " before");
+                + " before (medium confidence)");
   }
 
   /** systemd gives units an account of disks only if one asks for it. */
@@ -290,5 +295,51 @@ class UsageReaderTest {
     assertThat(play(Cause.DISK_SLOW, seconds -> {}))
         .isEqualTo(
             "The disk was used more than before; the processes\' accounts do not show by whom");
+  }
+
+  /**
+   * With hidepid=1 the folders of other users' processes cannot be read, with 2 they are missing.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void shouldSayThatHidepidHidesProcesses(int hidepid) throws IOException {
+    hideProcesses();
+    machine.process(50, "etcd-probe", 1, 0, 0);
+    if (hidepid == 1) {
+      Files.createDirectory(machine.proc.resolve("2"));
+      Files.createDirectory(machine.proc.resolve("10"));
+    }
+
+    assertThat(play(Cause.DISK_SLOW, seconds -> {})).isEqualTo(NOT_ALL);
+  }
+
+  /** Root opens a file of any mode, so the file io is missing here: to open it fails as well. */
+  private void jobOfAnotherUser(int seconds) throws IOException {
+    machine.process(20, "backup", 1, seconds * BYTES, seconds * 190L);
+    Files.delete(machine.proc.resolve("20/io"));
+    Files.deleteIfExists(machine.proc.resolve("10/io"));
+  }
+
+  @Test
+  void shouldSayThatItMayNotReadWhatOthersWrite() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+  }
+
+  @Test
+  void shouldNameWhoTookTheProcessorsThoughItsWritesAreUnreadable() throws IOException {
+    assertThat(play(Cause.CPU_STARVED, this::jobOfAnotherUser))
+        .startsWith("Meanwhile backup used 1.9 processors");
+  }
+
+  @Test
+  void shouldNotRelyOnGroupsOfVersion1ThatDoNotCountTheDisk() throws IOException {
+    Path blkio = machine.groups.resolve("blkio");
+    RecordedMachine.write(blkio.resolve("release_agent"), "");
+    for (Path group : List.of(blkio, blkio.resolve("backup.service"))) {
+      RecordedMachine.write(
+          group.resolve("blkio.throttle.io_service_bytes_recursive"), "Total 0\n");
+    }
+
+    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
   }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param perSecond bytes a second; of processor time the number of processors, 0.5 is half of one
  * @param share part of all such use on the device or the machine, 0 to 1; null if unknown
  * @param since when it began, UTC; null if it did so before the records begin
+ * @param confidence how well the data support it as the cause; null if it was not recorded
  */
 public record Contributor(
     Use use,
@@ -27,7 +28,21 @@ public record Contributor(
     @Nullable String pod,
     double perSecond,
     @Nullable Double share,
-    @Nullable Instant since) {
+    @Nullable Instant since,
+    @Nullable Confidence confidence) {
+
+  /** How well the data support a cause. Even the best is a coincidence in time, not a proof. */
+  public enum Confidence implements Keyed {
+    /** Its disk is inferred from amounts and times, or less than 5 s before are known. */
+    LOW,
+    /** It used more than before, but a condition of {@link #HIGH} is not met. */
+    MEDIUM,
+    /**
+     * It has half or more of the total's increase, and did not use half as much in the time before,
+     * of which a minute or more is known.
+     */
+    HIGH
+  }
 
   /** What a process can take from etcd. */
   public enum Use implements Keyed {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.usage;
 
+import io.etcdprobe.core.finding.Contributor.Confidence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public record Attribution(State state, List<User> users) {
    * @param reads whether most of it was reads from the disk
    * @param sinceNanos when it began, monotonic; null if it did before the records begin
    * @param increase how much more it used than before in the time of the problem
+   * @param confidence how well the data support it as the cause
    */
   public record User(
       Account account,
@@ -44,7 +46,15 @@ public record Attribution(State state, List<User> users) {
       @Nullable Double share,
       boolean reads,
       @Nullable Long sinceNanos,
-      double increase) {}
+      double increase,
+      Confidence confidence) {
+
+    User atMost(Confidence limit) {
+      return confidence.compareTo(limit) <= 0
+          ? this
+          : new User(account, pid, perSecond, share, reads, sinceNanos, increase, limit);
+    }
+  }
 
   /** Takes a copy of the list. */
   public Attribution {

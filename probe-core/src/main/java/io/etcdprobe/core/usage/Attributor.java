@@ -2,6 +2,7 @@ package io.etcdprobe.core.usage;
 
 import static io.etcdprobe.core.usage.UsageHistory.SECOND;
 
+import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.usage.Attribution.State;
 import io.etcdprobe.core.usage.Attribution.User;
 import io.etcdprobe.core.usage.Totals.Span;
@@ -58,6 +59,8 @@ final class Attributor {
 
   private final Resource resource;
   private final Totals totals;
+  private final List<Total> readTotals;
+  private final long begin;
 
   /** The accounts as they were read. */
   private final List<Interval> read;
@@ -69,23 +72,60 @@ final class Attributor {
   private final long from;
   private final long to;
 
+  /** Where an account's usual use ends: at a reading if possible, as the next has the problem. */
+  private final long usualTo;
+
   Attributor(
       Resource resource, List<Total> totals, List<Interval> intervals, long begin, long now) {
     this.resource = resource;
     this.totals = new Totals(resource, totals);
+    this.readTotals = totals;
+    this.begin = begin;
     this.read = intervals;
     this.intervals =
         resource == Resource.DISK
             ? new Writeback(Totals.ofWrites(totals)).atDisks(intervals)
             : intervals;
     this.began = intervals.getFirst().fromNanos();
+    this.from = from(began, begin, now);
+    this.to = now;
+    long reading = began;
+    for (Interval interval : intervals) {
+      reading = interval.toNanos() <= from ? interval.toNanos() : reading;
+    }
+    this.usualTo = reading - began >= Totals.SHORTEST_NANOS ? reading : from;
+  }
+
+  /** Where the time of a problem begins, in a history that began at the first of these times. */
+  static long from(long began, long begin, long now) {
     // A short history is divided between the problem and the time before.
     long lead = Math.clamp((begin - began) / 2, 0, LEAD_NANOS);
-    this.from = Math.max(begin - lead, now - WINDOW_NANOS);
-    this.to = now;
+    return Math.max(begin - lead, now - WINDOW_NANOS);
   }
 
   Attribution attribute() {
+    Attribution found = byAccounts();
+    Double usual = usualTotal(true);
+    if (resource != Resource.DISK || found.state() != State.UNACCOUNTED || usual == null) {
+      return found;
+    }
+    List<Account> matching =
+        UnlocatedWrites.matching(
+            intervals.stream().filter(interval -> interval.toNanos() > from).toList(),
+            Totals.ofWrites(readTotals),
+            totals.busier(from, to, usual));
+    if (matching.size() != 1) {
+      return found;
+    }
+    List<Interval> located =
+        read.stream().map(each -> UnlocatedWrites.located(each, matching.getFirst())).toList();
+    Attribution inferred = new Attributor(resource, readTotals, located, begin, to).byAccounts();
+    return new Attribution(
+        inferred.state(),
+        inferred.users().stream().map(user -> user.atMost(Confidence.LOW)).toList());
+  }
+
+  private Attribution byAccounts() {
     Attribution lately = compare(true);
     // A disk may give way only after minutes of a job, when its credit is used up.
     Attribution earlier = lately.state() == State.MORE ? lately : compare(false);
@@ -121,6 +161,7 @@ final class Attributor {
     double all = totals.between(last.fromNanos(), last.toNanos());
     return users(List.of(last), lately, all).stream()
         .filter(user -> !hasPrecedent(user.account()))
+        .map(user -> user.atMost(Confidence.MEDIUM))
         .toList();
   }
 
@@ -159,7 +200,8 @@ final class Attributor {
                         active.getOrDefault(account, List.of()),
                         usual(account, lately),
                         increases.getOrDefault(account, 0.0),
-                        growth))
+                        growth,
+                        more))
             .filter(user -> user.perSecond() >= resource.leastPerSecond())
             .sorted(Comparator.comparingDouble(User::increase).reversed())
             .limit(Attribution.MOST)
@@ -168,12 +210,13 @@ final class Attributor {
 
   /** Whether an account used about as much at some time before the problem. */
   private boolean hasPrecedent(Account account) {
+    long block = Math.clamp(usualTo - began, Totals.SHORTEST_NANOS, BLOCK_NANOS);
     double largest = 0;
-    for (long end = to; end > from; end -= BLOCK_NANOS) {
-      largest = Math.max(largest, amount(account, end - BLOCK_NANOS, end));
+    for (long end = to; end > from; end -= block) {
+      largest = Math.max(largest, amount(account, end - block, end));
     }
-    for (long end = from; end - BLOCK_NANOS >= began; end -= BLOCK_NANOS) {
-      if (amount(account, end - BLOCK_NANOS, end) >= PRECEDENT * largest) {
+    for (long end = usualTo; end - block >= began; end -= block) {
+      if (amount(account, end - block, end) >= PRECEDENT * largest) {
         return true;
       }
     }
@@ -181,7 +224,7 @@ final class Attributor {
   }
 
   private User user(
-      Account account, List<Usage> its, double usual, double increase, double growth) {
+      Account account, List<Usage> its, double usual, double increase, double growth, double more) {
     Amounts amounts = its.stream().map(Usage::amounts).reduce(Amounts.NONE, Amounts::plus);
     Run run = run(intervals, account, endOf(its.getLast()), usual);
     // A process begins before the disk receives its writes.
@@ -196,7 +239,23 @@ final class Attributor {
         all <= 0 ? null : (Double) Math.min(1, part / all),
         amounts.readBytes() > amounts.writtenBytes(),
         work.beginKnown() ? (Long) work.fromNanos() : null,
-        increase);
+        increase,
+        confidence(account, increase, more));
+  }
+
+  /**
+   * How well the comparison supports an account as the cause.
+   *
+   * @param more how much more all used together; 0 if unknown
+   */
+  private Confidence confidence(Account account, double increase, double more) {
+    if (from - began < Totals.SHORTEST_NANOS) {
+      return Confidence.LOW;
+    }
+    boolean most = more > 0 && increase >= MOST_OF_IT * more;
+    return most && from - began >= MINUTE_NANOS && !hasPrecedent(account)
+        ? Confidence.HIGH
+        : Confidence.MEDIUM;
   }
 
   private long endOf(Usage usage) {
@@ -276,7 +335,15 @@ final class Attributor {
       if (its >= MOST_OF_IT * total && its >= 10 * resource.leastPerSecond()) {
         boolean reads = user.amounts().readBytes() > user.amounts().writtenBytes();
         return List.of(
-            new User(user.account(), user.pid(), its, Math.min(1, its / total), reads, null, 0));
+            new User(
+                user.account(),
+                user.pid(),
+                its,
+                Math.min(1, its / total),
+                reads,
+                null,
+                0,
+                Confidence.LOW));
       }
     }
     return List.of();
@@ -284,8 +351,8 @@ final class Attributor {
 
   /** What an account used a second before the problem. */
   private double usual(Account account, boolean lately) {
-    double average = average(account, from - LONG_NANOS);
-    return lately ? Math.max(average, average(account, from - MINUTE_NANOS)) : average;
+    double average = average(account, usualTo - LONG_NANOS);
+    return lately ? Math.max(average, average(account, usualTo - MINUTE_NANOS)) : average;
   }
 
   private double average(Account account, long since) {
@@ -294,12 +361,14 @@ final class Attributor {
       Usage user = of(account, interval);
       first = user == null ? first : Math.min(first, user.fromNanos());
     }
-    return amount(account, since, from) * SECOND / Math.max(SECOND, from - Math.max(first, since));
+    return amount(account, since, usualTo)
+        * SECOND
+        / Math.max(SECOND, usualTo - Math.max(first, since));
   }
 
   /**
    * What an account used between two times. In a part of the time between two readings, it used the
-   * same part of its use as all together did.
+   * same part of its use as all together did, without those that began later.
    */
   private double amount(Account account, long fromNanos, long toNanos) {
     double amount = 0;
@@ -308,15 +377,27 @@ final class Attributor {
       long start = user == null ? 0 : Math.max(user.fromNanos(), fromNanos);
       long end = Math.min(interval.toNanos(), toNanos);
       if (user != null && start < end) {
-        double all = totals.between(user.fromNanos(), interval.toNanos());
+        double all = withoutLater(interval, user, user.fromNanos(), interval.toNanos());
         double part =
             all <= 0 || user.fromNanos() < began
                 ? (double) (end - start) / (interval.toNanos() - user.fromNanos())
-                : totals.between(start, end) / all;
+                : Math.min(1, withoutLater(interval, user, start, end) / all);
         amount += part * user.amounts().of(resource);
       }
     }
     return amount;
+  }
+
+  /** The total in a part of an interval, without the processes that began after this one. */
+  private double withoutLater(Interval interval, Usage user, long fromNanos, long toNanos) {
+    double total = totals.between(fromNanos, toNanos);
+    for (Usage other : interval.users()) {
+      long nanos = toNanos - Math.max(fromNanos, other.fromNanos());
+      if (total > 0 && other.fromNanos() > user.fromNanos() && nanos > 0) {
+        total -= UsageHistory.rate(other, interval.toNanos(), resource) * nanos / SECOND;
+      }
+    }
+    return Math.max(0, total);
   }
 
   private @Nullable Double usualTotal(boolean lately) {

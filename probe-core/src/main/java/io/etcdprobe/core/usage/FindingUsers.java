@@ -2,6 +2,7 @@ package io.etcdprobe.core.usage;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
@@ -9,6 +10,7 @@ import io.etcdprobe.core.usage.Attribution.State;
 import io.etcdprobe.core.usage.Attribution.User;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +39,14 @@ public final class FindingUsers {
    * What is known of a finding.
    *
    * @param readNanos when the accounts were read of which it is known
+   * @param discardedBytes the most that the disks discarded in its time; 0 if not more than before
    */
   private record Known(
-      Instant since, long readNanos, Attribution attribution, List<Contributor> contributors) {}
+      Instant since,
+      long readNanos,
+      Attribution attribution,
+      List<Contributor> contributors,
+      long discardedBytes) {}
 
   private final Map<Cause, Known> known = new EnumMap<>(Cause.class);
   private boolean recent;
@@ -99,19 +106,31 @@ public final class FindingUsers {
     Known before = known.get(finding.cause());
     if (before == null || before.readNanos() != read) {
       Attribution latest = attribute(histories, resource, begin, nowNanos);
+      long discarded =
+          Math.max(
+              before == null ? 0 : before.discardedBytes(),
+              resource == Resource.DISK ? histories.getFirst().discardedBytes(begin, nowNanos) : 0);
       before =
           before != null && latest.increase() < before.attribution().increase()
-              ? new Known(finding.since(), read, before.attribution(), before.contributors())
+              ? new Known(
+                  finding.since(), read, before.attribution(), before.contributors(), discarded)
               : new Known(
                   finding.since(),
                   read,
                   latest,
                   latest.users().stream()
                       .map(user -> contributor(user, resource, now, nowNanos, places))
-                      .toList());
+                      .toList(),
+                  discarded);
       known.put(finding.cause(), before);
     }
     String sentence = sentence(before, resource, sight);
+    if (before.discardedBytes() > 0) {
+      sentence =
+          UsageText.discarded(
+              before.discardedBytes(),
+              before.attribution().state() == State.AS_BEFORE ? "" : sentence);
+    }
     return sentence.isEmpty()
         ? finding
         : finding.with(
@@ -119,14 +138,17 @@ public final class FindingUsers {
             before.attribution().state() == State.MORE ? before.contributors() : List.of());
   }
 
-  /** The first history that shows somebody; the first one if none does. */
+  /**
+   * The first history that shows somebody, those with low confidence last; the first one if none
+   * does.
+   */
   private static Attribution attribute(
       List<UsageHistory> histories, Resource resource, long begin, long nowNanos) {
     List<Attribution> all =
         histories.stream().map(each -> each.attribute(resource, begin, nowNanos)).toList();
     return all.stream()
         .filter(each -> each.state() == State.MORE)
-        .findFirst()
+        .min(Comparator.comparing(each -> each.users().getFirst().confidence() == Confidence.LOW))
         .orElse(all.getFirst());
   }
 
@@ -159,7 +181,8 @@ public final class FindingUsers {
         place.pod(),
         resource == Resource.PROCESSOR ? user.perSecond() / 1e9 : user.perSecond(),
         user.share(),
-        since == null ? null : now.minusNanos(nowNanos - since));
+        since == null ? null : now.minusNanos(nowNanos - since),
+        user.confidence());
   }
 
   /** Whether the last report had a finding about this machine that is new. */

@@ -15,7 +15,7 @@ final class Totals {
   static final long SHORTEST_NANOS = 5 * SECOND;
 
   /** So much more than before is more. */
-  private static final double MORE = 1.5;
+  static final double MORE = 1.5;
 
   /** A time. */
   record Span(long fromNanos, long toNanos) {

@@ -35,12 +35,19 @@ public final class UsageHistory {
   /** An account with less than this part of what matters is not kept. */
   private static final double NEGLIGIBLE = 0.1;
 
+  /** Fewer discarded bytes are not reported: etcd itself deletes WAL files of 64 MB. */
+  private static final double LEAST_DISCARDED = 100e6;
+
+  /** What the disks discarded in the second up to a time. */
+  private record Discard(long nanos, long bytes) {}
+
   /** What the accounts used between two readings. */
   record Interval(long fromNanos, long toNanos, List<Usage> users) {}
 
   /** What the disks and the processors had done at a time, and what was yet to be written. */
   record Total(long nanos, Amounts amounts, long dirtyBytes) {}
 
+  private final Deque<Discard> discards = new ArrayDeque<>();
   private final Deque<Total> totals = new ArrayDeque<>();
   private final List<Interval> intervals = new ArrayList<>();
 
@@ -94,6 +101,16 @@ public final class UsageHistory {
           .limit(LARGEST)
           .forEach(largest::add);
     }
+    List<Usage> unlocated = new ArrayList<>();
+    for (Usage user : users) {
+      if (user.unlocatedBytes() > 0) {
+        unlocated.add(user);
+      }
+    }
+    if (unlocated.size() > LARGEST) {
+      unlocated.sort(Comparator.comparingLong(Usage::unlocatedBytes).reversed());
+    }
+    largest.addAll(unlocated.subList(0, Math.min(LARGEST, unlocated.size())));
     return List.copyOf(largest);
   }
 
@@ -119,7 +136,8 @@ public final class UsageHistory {
         first.account(),
         second.pid(),
         Math.min(first.fromNanos(), second.fromNanos()),
-        first.amounts().plus(second.amounts()));
+        first.amounts().plus(second.amounts()),
+        first.unlocatedBytes() + second.unlocatedBytes());
   }
 
   /**
@@ -134,6 +152,36 @@ public final class UsageHistory {
         : new Attributor(
                 resource, List.copyOf(totals), List.copyOf(intervals), beginNanos, nowNanos)
             .attribute();
+  }
+
+  /** Takes the bytes that the disks discarded since the totals before. */
+  public synchronized void discarded(long nanos, long bytes) {
+    if (bytes > 0) {
+      discards.addLast(new Discard(nanos, bytes));
+    }
+    while (!discards.isEmpty() && nanos - discards.getFirst().nanos() > KEPT_NANOS) {
+      discards.removeFirst();
+    }
+  }
+
+  /** The bytes discarded in the time of a problem; 0 unless that is clearly more than before. */
+  synchronized long discardedBytes(long beginNanos, long nowNanos) {
+    long first = totals.isEmpty() ? nowNanos : totals.getFirst().nanos();
+    long from = Attributor.from(first, beginNanos, nowNanos);
+    if (from - first < Totals.SHORTEST_NANOS) {
+      return 0;
+    }
+    double before = 0;
+    long during = 0;
+    for (Discard discard : discards) {
+      if (discard.nanos() > from) {
+        during += discard.bytes();
+      } else {
+        before += discard.bytes();
+      }
+    }
+    double usual = before * (nowNanos - from) / (from - first);
+    return during >= Totals.MORE * usual + LEAST_DISCARDED ? during : 0;
   }
 
   /** When the accounts were read last; 0 if they never were. */

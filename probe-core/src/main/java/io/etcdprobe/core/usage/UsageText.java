@@ -1,6 +1,7 @@
 package io.etcdprobe.core.usage;
 
 import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.core.text.OneLine;
@@ -15,6 +16,9 @@ import java.util.List;
 public final class UsageText {
 
   private static final String MEANWHILE = "Meanwhile ";
+  private static final String DISCARDED = "The disk discarded ";
+  private static final String DISCARDED_END =
+      ", more than before: look for fstrim or deleted files";
 
   /** How the sentences begin that name nobody. */
   private static final List<String> NOBODY =
@@ -39,7 +43,11 @@ public final class UsageText {
     List<String> each = new ArrayList<>();
     for (Contributor contributor : contributors) {
       each.add(
-          name(contributor) + " " + did(contributor, each.isEmpty()) + since(contributor, began));
+          name(contributor)
+              + " "
+              + did(contributor, each.isEmpty())
+              + since(contributor, began)
+              + confidence(contributor));
     }
     return MEANWHILE + String.join("; ", each);
   }
@@ -59,6 +67,28 @@ public final class UsageText {
    * @param began when the finding began that the sentence is for
    */
   static String sentence(Finding other, Instant began) {
+    int from = other.text().lastIndexOf(". " + DISCARDED);
+    int to = other.text().indexOf(DISCARDED_END, from);
+    String users = users(other, began);
+    return from < 0 || to < 0
+        ? users
+        : joined(other.text().substring(from + 2, to) + DISCARDED_END, users);
+  }
+
+  /**
+   * The sentence about discards, which are in no process's account.
+   *
+   * @param next the sentence after it; may be empty
+   */
+  static String discarded(long bytes, String next) {
+    return joined(DISCARDED + FigureText.bytes((double) bytes) + DISCARDED_END, next);
+  }
+
+  private static String joined(String first, String next) {
+    return next.isEmpty() ? first : first + ". " + next;
+  }
+
+  private static String users(Finding other, Instant began) {
     if (!other.contributors().isEmpty()) {
       return more(other.contributors(), began);
     }
@@ -162,5 +192,10 @@ public final class UsageText {
         : ", beginning "
             + FigureText.seconds(Math.abs(seconds))
             + (seconds > 0 ? " before" : " later");
+  }
+
+  private static String confidence(Contributor contributor) {
+    Confidence confidence = contributor.confidence();
+    return confidence == null ? "" : " (" + confidence.key() + " confidence)";
   }
 }

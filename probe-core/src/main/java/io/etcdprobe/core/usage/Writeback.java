@@ -166,6 +166,7 @@ final class Writeback {
             Math.round(written),
             amounts.readBytes(),
             amounts.processorNanos(),
-            amounts.memoryBytes()));
+            amounts.memoryBytes()),
+        user.unlocatedBytes());
   }
 }

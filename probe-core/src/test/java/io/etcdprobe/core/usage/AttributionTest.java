@@ -4,6 +4,7 @@ import static io.etcdprobe.core.usage.UsageHistory.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.usage.Attribution.State;
 import io.etcdprobe.core.usage.Attribution.User;
 import java.util.ArrayList;
@@ -288,5 +289,75 @@ class AttributionTest {
       history.add(second * SECOND, users);
     }
     assertThat(history.size()).isLessThan(8000);
+  }
+
+  @Test
+  void shouldNotNameWhoVariesInAShortHistory() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("logs", 0, 1000, 20)
+            .writes("logs", 9, 1000, 15)
+            .writes("backup", 9, 1000, 40)
+            .attribute(13, 17);
+
+    assertThat(names(found)).containsExactly("backup");
+  }
+
+  @Test
+  void shouldNotNameASteadyWriterIfOneReadingHasTheTimeBeforeAndTheProblem() {
+    UsageHistory history = new UsageHistory();
+    for (int second = 0; second <= 17; second++) {
+      long written = 20_000_000L * second + 60_000_000L * Math.max(0, second - 9);
+      history.total(second * SECOND, new Amounts(written, 0, 0, 0), 0);
+    }
+    history.add(0, List.of());
+    history.add(
+        17 * SECOND,
+        List.of(
+            new Usage(ScriptedMachine.account("logs"), 1, 0, new Amounts(340_000_000, 0, 0, 0)),
+            new Usage(
+                ScriptedMachine.account("backup"),
+                2,
+                9 * SECOND,
+                new Amounts(480_000_000, 0, 0, 0))));
+
+    assertThat(names(history.attribute(Resource.DISK, 13 * SECOND, 17 * SECOND)))
+        .containsExactly("backup");
+  }
+
+  @Test
+  void shouldBeLessSureOfAJobThatRanBeforeOrIfTheTotalDidNotRise() {
+    for (ScriptedMachine machine :
+        List.of(
+            new ScriptedMachine().writes("cron-job", 0, 1000, 80, 60, 2),
+            new ScriptedMachine().writes("logs", 0, 590, 60).writes("newcomer", 590, 1000, 60))) {
+      assertThat(machine.attribute(601, 606).users())
+          .extracting(User::confidence)
+          .containsExactly(Confidence.MEDIUM);
+    }
+  }
+
+  @Test
+  void shouldHaveLowConfidenceWithoutATimeBefore() {
+    assertThat(new ScriptedMachine().writes("backup", 2, 1000, 60).attribute(3, 6).users())
+        .extracting(User::confidence)
+        .containsExactly(Confidence.LOW);
+  }
+
+  /** The total cannot rise, so nothing causes a reading when the process becomes busy. */
+  @Test
+  void shouldNameAnOldProcessThatTakesAPartOfBusyProcessors() {
+    UsageHistory history = new UsageHistory();
+    for (int second = 0; second <= 120; second++) {
+      history.total(second * SECOND, new Amounts(0, 0, 2 * second * SECOND, 0), 0);
+    }
+    history.add(0, List.of());
+    history.add(60 * SECOND, List.of());
+    Amounts used = new Amounts(0, 0, 10 * SECOND, 0);
+    history.add(
+        120 * SECOND, List.of(new Usage(ScriptedMachine.account("daemon"), 1, 60 * SECOND, used)));
+
+    assertThat(names(history.attribute(Resource.PROCESSOR, 119 * SECOND, 120 * SECOND)))
+        .containsExactly("daemon");
   }
 }

@@ -71,7 +71,7 @@ class FindingUsersTest {
         .isEqualTo(
             "an fdatasync of the WAL took about 1.4 s. Meanwhile nightly-backup"
                 + " (nightly-backup.service) wrote 31 MB/s to the same device, 94 % of all,"
-                + " beginning 6 s before");
+                + " beginning 6 s before (high confidence)");
     assertThat(found.contributors())
         .containsExactly(
             new Contributor(
@@ -83,7 +83,8 @@ class FindingUsersTest {
                 null,
                 31e6,
                 31 / 33.0,
-                MIDNIGHT.plusSeconds(594)));
+                MIDNIGHT.plusSeconds(594),
+                Contributor.Confidence.HIGH));
   }
 
   private static UsageHistory backupUntil(int now) {

@@ -40,7 +40,16 @@ class SidecarUsersTest {
 
   private static Contributor writer(int second) {
     return new Contributor(
-        Use.DISK_WRITES, "tar", 7, null, null, null, 31e6, 0.94, MIDNIGHT.plusSeconds(second));
+        Use.DISK_WRITES,
+        "tar",
+        7,
+        null,
+        null,
+        null,
+        31e6,
+        0.94,
+        MIDNIGHT.plusSeconds(second),
+        null);
   }
 
   /** The sidecar saw it 8 s earlier, and under another cause. */
@@ -122,6 +131,19 @@ class SidecarUsersTest {
       Finding ofSidecar = finding.with(sentence, List.of());
 
       assertThat(completed(finding, finding, ofSidecar).text()).isEqualTo(ofSidecar.text());
+    }
+  }
+
+  @Test
+  void shouldTakeOverDiscards() {
+    for (List<Contributor> named : List.of(List.<Contributor>of(), List.of(writer(1)))) {
+      String sentence =
+          UsageText.discarded(
+              1_500_000_000, named.isEmpty() ? "" : UsageText.more(named, MIDNIGHT.plusSeconds(7)));
+      Finding slow = finding("m3", Cause.DISK_SLOW, 7);
+
+      assertThat(completed(slow, slow.with(sentence, named)).text())
+          .isEqualTo("it is slow. " + sentence);
     }
   }
 }
