@@ -13,26 +13,36 @@ import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real jobs beside a small steady writer on a volume of its own, while another one writes to the
- * disk below. Each job is a copy of bash with another name. A finding begins four seconds after the
- * job.
+ * Real jobs, each beside a small steady writer on a volume of its own. All are played at the same
+ * time, so each has the others as innocent neighbours. A finding begins four seconds after the
+ * jobs.
  */
-@Timeout(90)
 @FullTier("jobs on a real disk in real time; UsageReaderTest plays some of them by a script")
 class RealCulpritsTest {
 
@@ -41,89 +51,187 @@ class RealCulpritsTest {
   private static final int AFTER_SECONDS = 4;
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
 
-  /** A megabyte in the variable x. */
-  private static final String MEGABYTE = "x=$(printf '%1000000s' x); ";
+  /**
+   * The begin of each job. Its priority keeps its pace on a busy machine. A pause starts no
+   * process, and fails when the test has ended. "blocks NAME SIZE" has dd under that name write
+   * five blocks a second: it pads each line to a block.
+   */
+  private static final String PRELUDE =
+      """
+      renice -n -15 -p $$; echo -15 > /proc/self/autogroup
+      pause() { read -t $1; [ $? -gt 128 ]; }
+      ticks() { while echo && pause 0.2; do :; done; }
+      named() { mkdir -p $OTHER/$$; ln -s $(type -P $1) $OTHER/$$/$2; echo $OTHER/$$/$2; }
+      blocks() { ticks | $(named dd $1) of=$V/$1.data bs=$2 conv=sync oflag=dsync; }
+      """;
 
-  @TempDir Path directory;
-  private LoopVolume volume;
-  private final List<Process> jobs = new ArrayList<>();
-  private final List<Path> groups = new ArrayList<>();
+  /** What runs in the calm time, and what begins after it. */
+  private enum Play {
+    NIGHTLY_BACKUP(Cause.DISK_SLOW, "", "blocks nightly-backup 512K"),
+    IMAGE_PULL(
+        Cause.DISK_SLOW,
+        "",
+        "x=$(printf %20000s); while pause 0.3; do for i in {1..40}; do"
+            + " echo \"$x\" > $V/$((n++)); done; sync -f $V; done"),
+    LOG_SHIPPER(
+        Cause.DISK_STALL,
+        "",
+        "{ echo; pause 3; sync -f $V; pause 30; }"
+            + " | $(named dd log-shipper) of=$V/log bs=16M conv=sync"),
+    SHORT_JOB(
+        Cause.DISK_STALL, "", "while head -c 12M /dev/zero > $V/s; sync $V/s; pause 2; do :; done"),
+    INNOCENT(Cause.DISK_SLOW, "", "V=$OTHER blocks innocent 512K"),
+    NEWCOMER(Cause.DISK_SLOW, "blocks all-day 384K", "blocks newcomer 768K"),
+    DELETION(Cause.DISK_STALL, "fallocate -l 500M $V/large", "rm $V/large"),
+    TRIM(Cause.DISK_STALL, "", "fstrim $V"),
 
-  @BeforeEach
-  void makeVolume() throws Exception {
-    LoopVolume made = LoopVolume.create(directory, 3L << 30, "defaults");
-    assumeTrue(made != null, "needs root, loop devices and mkfs.ext4");
-    volume = Objects.requireNonNull(made);
-    job("steady", "exec 3>$V/wal; while :; do printf %4000s x >&3; sync $V/wal; sleep 0.05; done");
-    job("elsewhere", "while :; do printf %s \"$x$x$x\" > $OTHER/e; sync $OTHER/e; sleep 0.5; done");
+    BURNER(Cause.CPU_STARVED, "", "while ((SECONDS < 9)); do :; done"),
+    // tail keeps what may be the last line.
+    FEEDER(Cause.CPU_STARVED, "", "while head -c 8M /dev/zero; pause 0.5; do :; done | tail -n 1");
+
+    private final Cause cause;
+    private final String calm;
+    private final String script;
+
+    Play(Cause cause, String calm, String script) {
+      this.cause = cause;
+      this.calm = calm;
+      this.script = script;
+    }
+
+    String job() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
-  @AfterEach
-  void endJobs() throws Exception {
-    for (Process job : jobs) {
-      job.descendants().forEach(ProcessHandle::destroyForcibly);
-      job.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+  private static final Set<Play> UNITS =
+      Set.of(Play.NIGHTLY_BACKUP, Play.IMAGE_PULL, Play.SHORT_JOB);
+
+  @TempDir static Path directory;
+
+  @TempDir(factory = MemoryDirectory.class)
+  static Path images;
+
+  private static final Map<Play, Finding> FOUND = new ConcurrentHashMap<>();
+
+  @BeforeAll
+  @Timeout(120)
+  static void playAll() throws Exception {
+    Map<Play, LoopVolume> volumes = new EnumMap<>(Play.class);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Callable<Finding>> plays = new ArrayList<>();
+      for (Play play : Play.values()) {
+        Path folder = Files.createDirectory(images.resolve(play.job()));
+        LoopVolume volume = LoopVolume.create(folder, 1L << 30, "noinit_itable");
+        assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+        volumes.put(play, volume);
+        Path path = Objects.requireNonNull(volume).path();
+        // The kernel names a process as the link by which it was started.
+        Files.createSymbolicLink(directory.resolve(play.job()), Path.of("/bin/bash"));
+        plays.add(() -> play(play, path));
+      }
+      Iterator<Future<Finding>> results = threads.invokeAll(plays).iterator();
+      for (Play play : Play.values()) {
+        FOUND.put(play, results.next().get());
+      }
+    } finally {
+      for (LoopVolume volume : volumes.values()) {
+        volume.close();
+      }
+      // JUnit warns of each link that it deletes.
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+          Files.delete(link);
+        }
+      }
     }
-    if (volume != null) {
-      volume.close();
-    }
-    for (Path group : groups) {
-      for (int i = 0; i < 50 && !group.toFile().delete(); i++) {
+  }
+
+  private static Process job(String program, Path volume, String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("setsid", program, "-c", PRELUDE + script);
+    builder.environment().put("LC_ALL", "C");
+    builder.environment().put("V", volume.toString());
+    builder.environment().put("OTHER", directory.toString());
+    builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.redirectError(ProcessBuilder.Redirect.DISCARD);
+    return builder.start();
+  }
+
+  private static Finding play(Play play, Path volume) throws Exception {
+    Path group = GROUPS.resolve(play.job() + ".service");
+    boolean unit = UNITS.contains(play) && Files.isWritable(GROUPS);
+    List<Process> jobs = new ArrayList<>();
+    try {
+      String enter = unit ? "echo $$ > " + Files.createDirectories(group) + "/cgroup.procs; " : "";
+      jobs.add(job("bash", volume, "blocks steady 4K"));
+      jobs.add(job("bash", volume, play.calm));
+      Process job =
+          job(
+              directory.resolve(play.job()).toString(),
+              volume,
+              enter + "read || exit; SECONDS=0; " + play.script);
+      jobs.add(job);
+      return watch(play, volume, job);
+    } finally {
+      for (Process job : jobs) {
+        job.descendants().forEach(ProcessHandle::destroyForcibly);
+        job.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      }
+      for (int i = 0; unit && i < 250 && !group.toFile().delete(); i++) {
         Thread.sleep(20);
       }
     }
   }
 
-  private void job(String name, String script) throws IOException {
-    Path program = directory.resolve(name);
-    if (!Files.exists(program)) {
-      Files.copy(Path.of("/bin/bash"), program);
-      assertThat(program.toFile().setExecutable(true)).isTrue();
-    }
-    ProcessBuilder builder = new ProcessBuilder(program.toString(), "-c", MEGABYTE + script);
-    builder.environment().put("V", volume.path().toString());
-    builder.environment().put("OTHER", directory.toString());
-    builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
-    builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-    jobs.add(builder.start());
-  }
-
-  /** The same as a unit of systemd. */
-  private void unit(String name, String script) throws IOException {
-    Path group = GROUPS.resolve(name + ".service");
-    assumeTrue(Files.isWritable(GROUPS), "needs control groups of version 1");
-    Files.createDirectories(group);
-    groups.add(group);
-    job(name, "echo $$ > " + group.resolve("cgroup.procs") + "; " + script);
-  }
-
-  private interface Begin {
-    void run() throws IOException;
-  }
-
-  private Finding play(Cause cause, Begin begin, Evidence... evidence) throws Exception {
-    UsageReader reader = new UsageReader();
-    HostStateReader host = new HostStateReader(volume.path());
+  /** Reads the machine each second. After the calm time, a line lets the job begin. */
+  private static Finding watch(Play play, Path volume, Process job) throws Exception {
+    // Other tests really take more memory. So that play sees only the processes of all plays.
+    boolean memory = play == Play.FEEDER;
+    Path own = Files.createDirectories(directory.resolve("proc"));
+    UsageReader reader =
+        memory ? new UsageReader(own, Path.of("/sys"), own, own, () -> 0) : new UsageReader();
+    List<Evidence> evidence =
+        memory
+            ? List.of(new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory"))
+            : List.of();
+    HostStateReader host = new HostStateReader(volume);
     Finding finding = null;
     Instant since = Instant.MAX;
-    int all = CALM_SECONDS + BEFORE_SECONDS + AFTER_SECONDS;
     long due = System.nanoTime();
-    for (int second = 0; second <= all; second++) {
+    for (int second = 0; second <= CALM_SECONDS + BEFORE_SECONDS + AFTER_SECONDS; second++) {
+      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+      due += 1_000_000_000L;
       if (second == CALM_SECONDS) {
-        begin.run();
+        job.getOutputStream().write('\n');
+        job.getOutputStream().flush();
+      }
+      if (memory) {
+        link(own, "uptime");
+        for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
+          link(own, Long.toString(process.pid()));
+        }
       }
       reader.look(host.read(), System.nanoTime());
       if (second >= CALM_SECONDS + BEFORE_SECONDS) {
         Instant now = Instant.now();
         since = now.isBefore(since) ? now : since;
-        Finding raw =
-            new Finding("m1", cause, Severity.WARNING, since, "slow", List.of(evidence), "");
+        Finding raw = new Finding("m1", play.cause, Severity.WARNING, since, "slow", evidence, "");
         finding = reader.complete(report(now, raw), "m1", System.nanoTime()).findings().getFirst();
       }
-      due += 1_000_000_000L;
-      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
     }
     return Objects.requireNonNull(finding);
+  }
+
+  private static void link(Path proc, String name) throws IOException {
+    if (!Files.isSymbolicLink(proc.resolve(name))) {
+      Files.createSymbolicLink(proc.resolve(name), Path.of("/proc", name));
+    }
+  }
+
+  private static Finding found(Play play) {
+    assumeTrue(
+        !UNITS.contains(play) || Files.isWritable(GROUPS), "needs control groups of version 1");
+    return Objects.requireNonNull(FOUND.get(play));
   }
 
   private static WatchReport report(Instant now, Finding finding) {
@@ -147,12 +255,9 @@ class RealCulpritsTest {
         .toList();
   }
 
-  private static final String WRITING =
-      "exec 3>$V/$$; while :; do printf %s \"$x$x\" >&3; sync $V/$$; sleep 0.1; done";
-
   @Test
-  void shouldNameABackupInItsUnit() throws Exception {
-    Finding found = play(Cause.DISK_SLOW, () -> unit("nightly-backup", WRITING));
+  void shouldNameABackupInItsUnit() {
+    Finding found = found(Play.NIGHTLY_BACKUP);
 
     assertThat(names(found)).containsExactly("nightly-backup");
     Contributor backup = found.contributors().getFirst();
@@ -165,57 +270,30 @@ class RealCulpritsTest {
   }
 
   @Test
-  void shouldNameWhoPullsAnImageOfManySmallFiles() throws Exception {
-    Finding found =
-        play(
-            Cause.DISK_SLOW,
-            () ->
-                unit(
-                    "image-pull",
-                    "mkdir $V/i; while :; do for i in {1..200}; do printf %20000s x > $V/i/$i;"
-                        + " done; sync -f $V/i; done"));
+  void shouldNameWhoPullsAnImageOfManySmallFiles() {
+    Finding found = found(Play.IMAGE_PULL);
 
     assertThat(found.text()).contains("image-pull");
     assertThat(names(found)).hasSize(1);
   }
 
   @Test
-  void shouldNameWhoWroteWhatTheKernelFlushesLater() throws Exception {
-    Finding found =
-        play(
-            Cause.DISK_STALL,
-            () -> {
-              job(
-                  "log-shipper",
-                  "exec 3>$V/l; for i in {1..200}; do printf %s \"$x\" >&3; done; sleep 30; :");
-              job("steady", "sleep 3; sync -f $V");
-            });
+  void shouldNameWhoWroteWhatTheKernelFlushesLater() {
+    Finding found = found(Play.LOG_SHIPPER);
 
     assertThat(names(found)).containsExactly("log-shipper");
   }
 
   @Test
-  void shouldNameAShortJobOfEachFewSeconds() throws Exception {
-    Finding found =
-        play(
-            Cause.DISK_STALL,
-            () ->
-                unit(
-                    "short-job",
-                    "while :; do head -c 30000000 /dev/zero > $V/s; sync $V/s; sleep 2; done"));
+  void shouldNameAShortJobOfEachFewSeconds() {
+    Finding found = found(Play.SHORT_JOB);
 
     assertThat(found.text()).contains("short-job");
   }
 
   @Test
-  void shouldNotNameWhoWritesToAnotherDisk() throws Exception {
-    Finding found =
-        play(
-            Cause.DISK_SLOW,
-            () ->
-                job(
-                    "innocent",
-                    "exec 3>$OTHER/o; while :; do printf %s \"$x$x\" >&3; sleep 0.05; done"));
+  void shouldNotNameWhoWritesToAnotherDisk() {
+    Finding found = found(Play.INNOCENT);
 
     assertThat(found.contributors()).isEmpty();
     assertThat(found.text())
@@ -225,45 +303,40 @@ class RealCulpritsTest {
   }
 
   @Test
-  void shouldTellTheNewJobFromTheOldOne() throws Exception {
-    job("all-day", WRITING);
-    TimeUnit.SECONDS.sleep(2);
-    Finding found = play(Cause.DISK_SLOW, () -> job("newcomer", WRITING + "& " + WRITING));
+  void shouldTellTheNewJobFromTheOldOne() {
+    Finding found = found(Play.NEWCOMER);
 
     assertThat(names(found)).containsExactly("newcomer");
   }
 
   @Test
-  void shouldNameNobodyForADeletedFile() throws Exception {
-    Path large = volume.path().resolve("large");
-    job(
-        "writer",
-        "exec 3>$V/large; for i in {1..500}; do printf %s \"$x\" >&3; done; sync $V/large");
-    assertThat(jobs.getLast().waitFor(60, TimeUnit.SECONDS)).isTrue();
-    Finding found = play(Cause.DISK_STALL, () -> Files.delete(large));
+  void shouldNameNobodyForADeletedFile() {
+    Finding found = found(Play.DELETION);
 
     assertThat(found.contributors()).isEmpty();
   }
 
   @Test
-  void shouldNameWhoBurnsTheProcessors() throws Exception {
-    Finding found =
-        play(
-            Cause.CPU_STARVED,
-            () -> job("burner", "for i in 1 2 3 4; do while :; do :; done & done; wait"));
+  void shouldNameWhoBurnsTheProcessors() {
+    Finding found = found(Play.BURNER);
 
     assertThat(names(found)).contains("burner");
   }
 
   @Test
-  void shouldNameWhoTakesTheMemory() throws Exception {
-    Finding found =
-        play(
-            Cause.CPU_STARVED,
-            // tail keeps what may be the last line: faster than the processes of other tests grow.
-            () -> job("feeder", "while :; do head -c 60M /dev/zero; sleep 0.2; done | tail -n 1"),
-            new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory"));
+  void shouldNameWhoTakesTheMemory() {
+    Finding found = found(Play.FEEDER);
 
     assertThat(names(found).getFirst()).isEqualTo("tail");
+  }
+
+  @Test
+  void shouldReportTheDiscardsOfFstrim() {
+    Finding found = found(Play.TRIM);
+
+    assertThat(found.text())
+        .startsWith("slow. The disk discarded ")
+        .doesNotContain("no more than before");
+    assertThat(found.contributors()).isEmpty();
   }
 }
