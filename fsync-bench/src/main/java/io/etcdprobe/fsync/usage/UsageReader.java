@@ -6,6 +6,7 @@ import io.etcdprobe.core.usage.Amounts;
 import io.etcdprobe.core.usage.FindingUsers;
 import io.etcdprobe.core.usage.FindingUsers.Sight;
 import io.etcdprobe.core.usage.Place;
+import io.etcdprobe.core.usage.Usage;
 import io.etcdprobe.core.usage.UsageHistory;
 import io.etcdprobe.fsync.facts.Disks;
 import io.etcdprobe.fsync.noise.OpenFiles;
@@ -104,7 +105,9 @@ public final class UsageReader {
             0);
     if (pace.due(nanoTime, wrong, perSecond)) {
       long begin = cost.getAsLong();
-      ofProcesses.add(nanoTime, processes.read(nanoTime, open, onlyDisks));
+      List<Usage> used = processes.read(nanoTime, open, onlyDisks);
+      ofProcesses.dirty(dirtyBytes());
+      ofProcesses.add(nanoTime, used);
       ofGroups.add(nanoTime, groups.read(nanoTime, numbers));
       pace.read(nanoTime, cost.getAsLong() - begin);
       boolean all = processes.seesOthers() && (processes.seesIo() || groups.seesDisk());

@@ -281,7 +281,7 @@ class RealCulpritsTest {
   void shouldNameWhoWroteWhatTheKernelFlushesLater() {
     Finding found = found(Play.LOG_SHIPPER);
 
-    assertThat(names(found)).containsExactly("log-shipper");
+    assertThat(names(found)).as(found.text()).containsExactly("log-shipper");
   }
 
   @Test

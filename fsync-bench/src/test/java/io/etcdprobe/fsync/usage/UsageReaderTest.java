@@ -10,10 +10,13 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +55,10 @@ class UsageReaderTest {
 
   /** Plays a minute of peace and ten seconds of the job, and returns what is added to a finding. */
   private String play(Cause cause, Job job) throws IOException {
-    UsageReader reader = machine.reader();
+    return play(cause, machine.reader(), job);
+  }
+
+  private String play(Cause cause, UsageReader reader, Job job) throws IOException {
     String text = "";
     for (int second = 1; second <= BEGIN + 10; second++) {
       int since = Math.max(0, second - BEGIN);
@@ -341,5 +347,30 @@ class UsageReaderTest {
     }
 
     assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+  }
+
+  /** The reader asks for its cost between the totals and the accounts. Then the job writes. */
+  @Test
+  void shouldNameWhoWroteWhileTheAccountsWereRead() throws IOException {
+    machine.dirty(0);
+    AtomicInteger second = new AtomicInteger();
+    LongSupplier cost =
+        () -> {
+          try {
+            if (second.get() > BEGIN - 20) {
+              machine.process(20, "shipper", 1, 10 * BYTES, 0);
+              machine.writes(20, "/var/buffer");
+              machine.dirty(10 * BYTES);
+            }
+            return 0;
+          } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+          }
+        };
+    UsageReader reader =
+        new UsageReader(machine.proc, machine.sys, machine.groups, machine.logs, cost);
+
+    assertThat(play(Cause.DISK_SLOW, reader, seconds -> second.incrementAndGet()))
+        .startsWith("Meanwhile shipper wrote");
   }
 }

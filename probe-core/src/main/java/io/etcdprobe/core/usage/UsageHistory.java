@@ -154,6 +154,15 @@ public final class UsageHistory {
             .attribute();
   }
 
+  /**
+   * Takes the dirty bytes again after the accounts were read. What was written since the last
+   * totals would otherwise seem deleted.
+   */
+  public synchronized void dirty(long bytes) {
+    Total last = totals.removeLast();
+    totals.addLast(new Total(last.nanos(), last.amounts(), Math.max(last.dirtyBytes(), bytes)));
+  }
+
   /** Takes the bytes that the disks discarded since the totals before. */
   public synchronized void discarded(long nanos, long bytes) {
     if (bytes > 0) {
