@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ public final class RecordBuilder<T extends Record> {
           ElectionTiming.DEFAULT,
           MemberTiming.ASSUMED);
 
+  /** The JDK makes the accessors anew at each call, and their first use is slow. */
+  private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
   private final Class<T> type;
   private final Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
@@ -39,7 +43,7 @@ public final class RecordBuilder<T extends Record> {
   /** Begins with a record of nulls; what cannot be null is 0, false or empty. */
   public static <T extends Record> RecordBuilder<T> of(Class<T> type) {
     RecordBuilder<T> builder = new RecordBuilder<>(type);
-    for (RecordComponent component : type.getRecordComponents()) {
+    for (RecordComponent component : components(type)) {
       builder.values.put(component.getName(), blank(component));
     }
     return builder;
@@ -49,7 +53,7 @@ public final class RecordBuilder<T extends Record> {
   @SuppressWarnings("unchecked") // the class of a T
   public static <T extends Record> RecordBuilder<T> from(T record) {
     RecordBuilder<T> builder = new RecordBuilder<>((Class<T>) record.getClass());
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
+    for (RecordComponent component : components(record.getClass())) {
       try {
         component.getAccessor().setAccessible(true);
         builder.values.put(component.getName(), component.getAccessor().invoke(record));
@@ -74,7 +78,7 @@ public final class RecordBuilder<T extends Record> {
     try {
       Constructor<T> constructor =
           type.getDeclaredConstructor(
-              Arrays.stream(type.getRecordComponents())
+              Arrays.stream(components(type))
                   .map(RecordComponent::getType)
                   .toArray(Class<?>[]::new));
       constructor.setAccessible(true);
@@ -96,5 +100,9 @@ public final class RecordBuilder<T extends Record> {
         .filter(type::isInstance)
         .findFirst()
         .orElseGet(() -> type.isRecord() ? of(type.asSubclass(Record.class)).build() : null);
+  }
+
+  private static RecordComponent[] components(Class<?> type) {
+    return COMPONENTS.computeIfAbsent(type, Class::getRecordComponents);
   }
 }

@@ -14,6 +14,10 @@ import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
+import io.etcdprobe.watch.http.Await;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,6 +92,7 @@ class KeyWatchTest {
                 result.completeExceptionally(defect);
               }
             });
+    Await.until("the watch has begun", () -> result.isDone() || isWatched());
     for (int i = 0; i < rounds && !result.isDone(); i++) {
       etcd.put("/registry/configmaps/kube-system/auth", new byte[300_000]);
       etcd.put(
@@ -99,6 +104,15 @@ class KeyWatchTest {
     }
     watch.stop();
     return answer(result.get());
+  }
+
+  private static boolean isWatched() {
+    try (InputStream page = URI.create(etcd.url() + "/metrics").toURL().openStream()) {
+      return !new String(page.readAllBytes(), StandardCharsets.UTF_8)
+          .contains("etcd_debugging_mvcc_watcher_total 0");
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   @Test

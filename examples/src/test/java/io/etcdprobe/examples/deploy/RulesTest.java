@@ -39,6 +39,8 @@ class RulesTest {
   private Tool.Result played(List<String> command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("TMPDIR", memory.toString());
+    // promtool makes much garbage, and Go would collect it all the time.
+    builder.environment().put("GOGC", "800");
     return Tool.run(builder);
   }
 

@@ -69,9 +69,11 @@ class WatchRecordTest {
   void shouldStayWithinTwoMegabytesAMemberOfADayThatChangesAllTheTime() throws IOException {
     Path file = scratch.resolve("record.jsonl");
     long days = 3;
+    WatchReport healthy = WatchReports.healthy();
+    WatchReport troubled = WatchReports.troubled();
     try (WatchRecord record = WatchRecord.append(file, ignored -> {})) {
       for (long second = 0; second < days * 86_400; second += 2) {
-        WatchReport report = second % 4 == 0 ? WatchReports.healthy() : WatchReports.troubled();
+        WatchReport report = second % 4 == 0 ? healthy : troubled;
         record.take(at(report, Duration.ofSeconds(second)));
       }
     }

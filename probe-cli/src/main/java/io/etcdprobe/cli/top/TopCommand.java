@@ -121,9 +121,9 @@ public final class TopCommand extends ProbeCommand {
 
   private void repeat(ReadResult<TopReport> first, MemberSources sources, List<URI> endpoints)
       throws Exception {
+    PrintStream out = System.out;
     try (WatchScreen screen =
-        new WatchScreen(
-            System.out, Screen.style(true), ZoneId.systemDefault(), Terminal.STDOUT::rows)) {
+        new WatchScreen(out, Screen.style(true), ZoneId.systemDefault(), Terminal.STDOUT::rows)) {
       ReadResult<TopReport> result = first;
       do {
         show(result, screen);
