@@ -112,13 +112,15 @@ final class ClusterMembers {
   private @Nullable ReadResult<List<MemberInfo>> latestList(boolean led) {
     ReadResult<List<MemberInfo>> latest = null;
     for (WatchedMember member : watched()) {
-      for (ReadResult<List<MemberInfo>> outcome : member.members.all()) {
+      for (ReadResult<List<MemberInfo>> outcome : member.members.all().reversed()) {
         List<MemberInfo> answer = outcome.answer();
+        if (latest != null && outcome.endNanos() - latest.endNanos() <= 0) {
+          break;
+        }
         if (answer != null
             && !member.foreign()
             && !ProxyDetector.ofProxy(answer)
-            && (!led || member.hadLeader(outcome.endNanos()))
-            && (latest == null || outcome.endNanos() - latest.endNanos() > 0)) {
+            && (!led || member.hadLeader(outcome.endNanos()))) {
           latest = outcome;
         }
       }

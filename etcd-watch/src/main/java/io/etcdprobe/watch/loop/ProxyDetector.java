@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +80,7 @@ final class ProxyDetector {
             + " URLs";
       }
     }
-    return comesBack(answers(member))
+    return hasSeveralIds(member) && comesBack(answers(member))
         ? "several members answer there in turn, as behind a load balancer: give the members' own"
             + " client URLs"
         : null;
@@ -87,7 +88,31 @@ final class ProxyDetector {
 
   /** Whether the list is a gRPC proxy's own, without members. */
   static boolean ofProxy(List<MemberInfo> listed) {
-    return listed.stream().anyMatch(member -> member.id().equals(NO_IDENTIFIER));
+    for (MemberInfo member : listed) {
+      if (member.id().equals(NO_IDENTIFIER)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Nearly always it has not, and then the answers need not be sorted. */
+  private static boolean hasSeveralIds(WatchedMember member) {
+    StatusReading last = member.status.last();
+    return last == null
+        || hasOtherId(member.status.all(), StatusReading::memberId, last.memberId())
+        || hasOtherId(member.raft.all(), RaftReading::memberId, last.memberId());
+  }
+
+  private static <T> boolean hasOtherId(
+      List<ReadResult<T>> results, Function<T, String> idOf, String id) {
+    for (ReadResult<T> result : results) {
+      T answer = result.answer();
+      if (answer != null && !idOf.apply(answer).equals(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static List<Answer> answers(WatchedMember member) {

@@ -18,12 +18,16 @@ public final class LatencyProfile implements Summarized<LatencySummary> {
   private final double alike;
   private final QuantileInterval p99Interval;
 
+  /** The rules need it at each judgement, and the histogram has thousands of buckets. */
+  private final long p99Nanos;
+
   private LatencyProfile(
       Histogram histogram, long clamped, double alike, QuantileInterval p99Interval) {
     this.histogram = histogram;
     this.clamped = clamped;
     this.alike = alike;
     this.p99Interval = p99Interval;
+    this.p99Nanos = histogram.getValueAtPercentile(99);
   }
 
   /**
@@ -115,7 +119,9 @@ public final class LatencyProfile implements Summarized<LatencySummary> {
    * @param quantile 0 to 1
    */
   public long quantileNanos(double quantile) {
-    return isEmpty() ? 0 : histogram.getValueAtPercentile(quantile * 100);
+    return isEmpty()
+        ? 0
+        : quantile == 0.99 ? p99Nanos : histogram.getValueAtPercentile(quantile * 100);
   }
 
   /** The number of successive values per independent one, 1 or more; 1 if not determined. */

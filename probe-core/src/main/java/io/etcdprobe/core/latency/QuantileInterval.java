@@ -5,7 +5,6 @@ import io.etcdprobe.core.stat.Binomial;
 import io.etcdprobe.core.stat.ShareEvidence;
 import java.util.function.LongPredicate;
 import org.HdrHistogram.AbstractHistogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * A confidence interval of a latency quantile by order statistics, which assume no shape of the
@@ -116,11 +115,7 @@ public record QuantileInterval(double quantile, double confidence, long lowNanos
   }
 
   private static long valueAtRank(AbstractHistogram histogram, long rank) {
-    for (HistogramIterationValue value : histogram.recordedValues()) {
-      if (value.getTotalCountToThisValue() >= rank) {
-        return value.getValueIteratedTo();
-      }
-    }
-    return histogram.getMaxValue();
+    // HdrHistogram rounds the rank up. This is several times as fast as its iterators.
+    return histogram.getValueAtPercentile(100 * (rank - 0.5) / histogram.getTotalCount());
   }
 }

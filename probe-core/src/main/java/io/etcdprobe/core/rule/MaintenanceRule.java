@@ -137,6 +137,13 @@ final class MaintenanceRule implements Rule {
 
   private static void compaction(
       MemberWindow member, ClusterWindow cluster, List<String> works, List<Evidence> evidence) {
+    List<MetricsReading> readings =
+        Lookback.answers(member.metrics(), cluster.nowNanos(), WINDOW_NANOS);
+    if (readings.isEmpty()
+        || (unchanged(readings, EtcdMetric.COMPACTION)
+            && unchanged(readings, EtcdMetric.COMPACTION_PAUSE))) {
+      return;
+    }
     double enough = cluster.timing(member).leadershipAtRiskNanos() / 1e9;
     double ended = 0;
     long since = 0;
@@ -162,6 +169,12 @@ final class MaintenanceRule implements Rule {
       evidence.add(
           new Evidence("compaction_seconds", going ? goingOn : ended, EtcdMetric.COMPACTION));
     }
+  }
+
+  /** Whether a histogram is known to have no new events, as most of the time. */
+  private static boolean unchanged(List<MetricsReading> readings, String family) {
+    Buckets events = readings.getLast().histogramGrowth(family, readings.getFirst());
+    return events != null && events.count() == 0;
   }
 
   /** Whether a compaction ran in a step: it pauses after each batch of keys. */

@@ -10,6 +10,7 @@ import io.etcdprobe.core.usage.UsageHistory.Interval;
 import io.etcdprobe.core.usage.UsageHistory.Total;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,11 +168,12 @@ final class Attributor {
 
   private List<User> users(List<Span> spans, boolean lately, double more) {
     Map<Account, List<Usage>> active = new LinkedHashMap<>();
+    Map<Account, Double> usuals = new HashMap<>();
     Map<Account, Double> increases = new LinkedHashMap<>();
     for (Interval interval : intervals) {
       for (Usage user : interval.users()) {
         if (spans.stream().anyMatch(span -> span.overlaps(user.fromNanos(), interval.toNanos()))) {
-          double usual = usual(user.account(), lately);
+          double usual = usuals.computeIfAbsent(user.account(), account -> usual(account, lately));
           double increase =
               user.amounts().of(resource)
                   - usual * (interval.toNanos() - user.fromNanos()) / SECOND;

@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.usage.Attribution.State;
 import io.etcdprobe.core.usage.Attribution.User;
@@ -34,6 +35,9 @@ public final class FindingUsers {
 
   /** After this time a finding is no reason any more to read the accounts often. */
   private static final Duration RECENT = Duration.ofMinutes(2);
+
+  /** The same for a finding of severity info. On an ordinary disk these come and go all day. */
+  private static final Duration RECENT_INFO = Duration.ofSeconds(15);
 
   /**
    * What is known of a finding.
@@ -100,7 +104,7 @@ public final class FindingUsers {
       long nowNanos,
       Function<String, Place> places) {
     Duration lasted = Duration.between(finding.since(), now);
-    recent |= lasted.compareTo(RECENT) < 0;
+    recent |= lasted.compareTo(finding.severity() == Severity.INFO ? RECENT_INFO : RECENT) < 0;
     long begin = nowNanos - Math.max(0, lasted.toNanos());
     long read = histories.getFirst().readNanos();
     Known before = known.get(finding.cause());
