@@ -51,7 +51,7 @@ public final class Sidecar implements AutoCloseable {
   private final NoticeLog log = new NoticeLog(stderr::offer, Instant::now, System::nanoTime);
   private final ProbeLog probeLog = new ProbeLog(log);
   private final PauseWatch pauses = PauseWatch.start();
-  private final HeapTrim heap = new HeapTrim(3L << 19, 0);
+  private final HeapTrim heap = new HeapTrim(5L << 19, 0);
   private final SelfReader self = new SelfReader(pauses);
   private final SidecarMetrics metrics;
   private final String version = Version.number();

@@ -76,9 +76,9 @@ final class MaintenanceRule implements Rule {
     Set<String> to = peers(now, shortly, EtcdMetric.SNAPSHOT_SENDING, EtcdMetric.SNAPSHOT_SENT);
     Set<String> from =
         peers(now, shortly, EtcdMetric.SNAPSHOT_RECEIVING, EtcdMetric.SNAPSHOT_RECEIVED);
-    double bytes = now.value(EtcdMetric.DB_SIZE);
-    String size = bytes > 0 ? " (its database has " + FigureText.bytes(bytes) + ")" : "";
     if (!to.isEmpty()) {
+      double bytes = now.value(EtcdMetric.DB_SIZE);
+      String size = bytes > 0 ? " (its database has " + FigureText.bytes(bytes) + ")" : "";
       works.add("it sends a snapshot to " + names(to, cluster) + size);
       evidence.add(new Evidence("snapshots_sent_to", to.size(), EtcdMetric.SNAPSHOT_SENDING));
     }
