@@ -63,6 +63,11 @@ public final class EtcdProcess {
     return commandLine;
   }
 
+  /** Whether it has not ended since it was found. */
+  public boolean isRunning() {
+    return commandLine.equals(strings(folder.resolve("cmdline")));
+  }
+
   /** The ETCD_ environment variables at its start; null without permission. */
   public @Nullable Map<String, String> environment() {
     List<String> strings = strings(folder.resolve("environ"));

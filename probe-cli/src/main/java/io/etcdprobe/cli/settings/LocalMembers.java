@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members on this machine, and how they were started. */
@@ -34,15 +35,24 @@ public final class LocalMembers {
     }
   }
 
-  private LocalMembers() {}
+  /** A member's settings last as long as its process, and a search reads all processes. */
+  private final Map<URI, Member> known = new ConcurrentHashMap<>();
+
+  LocalMembers() {}
 
   /**
    * How the member at an endpoint was started; null if it is not on this machine, or if we may not
    * see that. Of several members that take requests at such a port, the one in our network and at
    * that very address is meant.
    */
-  static @Nullable StartSettings at(URI endpoint) {
-    Member member = member(endpoint);
+  @Nullable StartSettings at(URI endpoint) {
+    Member member = known.remove(endpoint);
+    if (member == null || !member.process().isRunning()) {
+      member = member(endpoint);
+    }
+    if (member != null && member.process().inOurNetwork()) {
+      known.put(endpoint, member);
+    }
     return member == null ? null : member.settings();
   }
 

@@ -18,7 +18,7 @@ import java.util.Map;
 public final class MetricsAddresses {
 
   /** Reads how the members on this machine were started. */
-  public static final MetricsEndpoints.Machine HERE = LocalMembers::at;
+  public static final MetricsEndpoints.Machine HERE = new LocalMembers()::at;
 
   private MetricsAddresses() {}
 

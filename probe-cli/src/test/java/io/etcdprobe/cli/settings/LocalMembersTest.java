@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.watch.start.StartSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -78,5 +82,23 @@ class LocalMembersTest {
   @Test
   void shouldTakeNothingFromAFileThatIsNestedWithoutEnd() {
     assertThat(LocalMembers.keys("[".repeat(100_000))).isNull();
+  }
+
+  @Test
+  void shouldReadTheSettingsAnewOnlyAfterARestart(
+      @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    EtcdBuild.onPath().require();
+    try (EtcdMember etcd = EtcdMember.launch(EtcdBuild.onPath(), data)) {
+      EtcdMember.awaitHealthy(etcd.url());
+      LocalMembers members = new LocalMembers();
+      StartSettings first = members.at(etcd.endpoint());
+      assertThat(members.at(etcd.endpoint())).isNotNull().isSameAs(first);
+
+      etcd.kill();
+      etcd.restart("--heartbeat-interval=70");
+      EtcdMember.awaitHealthy(etcd.url());
+
+      assertThat(members.at(etcd.endpoint())).isNotNull().isNotEqualTo(first);
+    }
   }
 }
