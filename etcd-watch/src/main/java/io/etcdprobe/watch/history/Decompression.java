@@ -53,7 +53,7 @@ final class Decompression {
       return new BufferedInputStream(new Bounded(new ZstdInputStream(in), counted), HEAD_BYTES);
     }
     if (magic.length == 4 && magic[0] == (byte) 0xfd && magic[1] == '7' && magic[2] == 'z') {
-      InputStream xz = new XZInputStream(in, nested ? NESTED_XZ_KIB : XZ_KIB);
+      InputStream xz = Xz.open(in, nested ? NESTED_XZ_KIB : XZ_KIB);
       return new BufferedInputStream(new Bounded(xz, counted), HEAD_BYTES);
     }
     return in;
@@ -84,6 +84,17 @@ final class Decompression {
     return failed instanceof MemoryLimitException
         ? "needs too much memory; unpack it with xz -d"
         : Objects.requireNonNullElse(failed.getMessage(), "ends too early");
+  }
+
+  /**
+   * Keeps the classes of XZ out of the AOT cache. Its jar is sealed, and JDK 25 refuses to load the
+   * rest of the package if one class came from the cache.
+   */
+  private static final class Xz {
+
+    static InputStream open(InputStream in, int mostKib) throws IOException {
+      return new XZInputStream(in, mostKib);
+    }
   }
 
   /** Counts what was read of the packed bytes. */
