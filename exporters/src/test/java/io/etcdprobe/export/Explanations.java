@@ -101,7 +101,7 @@ public final class Explanations {
                 Impact.LEADERSHIP,
                 1,
                 List.of(new Suspect("m1", Cause.CPU_STARVED, 0.2, List.of(elected))),
-                List.of("logs of m1: they tell when each thing happened"),
+                List.of("logs of m1: they show when each thing happened"),
                 null,
                 List.of(elected),
                 0,

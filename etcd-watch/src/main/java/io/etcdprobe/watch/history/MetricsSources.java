@@ -157,11 +157,11 @@ final class MetricsSources {
       return "is incomplete, as a server behind it did not answer (" + dump.partial() + ")";
     }
     if (dump.timeless()) {
-      return "tells no time; save pages with curl -i, which writes a Date header before each, again"
+      return "has no time; save pages with curl -i, which writes a Date header before each, again"
           + " and again";
     }
     if (dump.estimated()) {
-      return "tells no times; they are estimated, up to two minutes too early";
+      return "has no times; they are estimated, up to two minutes too early";
     }
     long lacking = dump.targets().stream().filter(target -> !target.hasFdatasyncs()).count();
     return lacking == 0

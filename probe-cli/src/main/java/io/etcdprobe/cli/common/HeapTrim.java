@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * its limit before it collects it, and the process never gives that memory back. A watch must have
  * room for a large cluster or thousands of members, but must not use that room for a small one. So
  * this class starts a collection as soon as some garbage may be there. Beside one cluster that
- * stops the process for some 25 ms every minute or two. This pause is noted like any other.
+ * stops the process for some 25 ms every few minutes. This pause is noted like any other.
  */
 public final class HeapTrim {
 

@@ -198,7 +198,8 @@ public final class WatchCommand extends ProbeCommand {
     WatchReport report = seen;
     return report != null
         ? CheckResult.of(report)
-        : Deadline.nothing(sidecar.given() ? "the sidecar hangs" : "the machine is busy");
+        : Deadline.nothing(
+            sidecar.given() ? "the sidecar hangs or the machine is busy" : "the machine is busy");
   }
 
   private int watch(Deadline deadline) throws Exception {

@@ -219,7 +219,7 @@ public record Explanation(
   /** Why there is no result, for {@link Status#UNKNOWN}. */
   public String unknown() {
     if (!totals.isEmpty()) {
-      return "metrics that were read once tell how much there was, and not when";
+      return "metrics that were read once show how much there was, and not when";
     }
     long lines =
         sources.stream()
@@ -230,7 +230,7 @@ public record Explanation(
       return client(
               (log, client) ->
                   "no line is etcd's own; %s (%s:%d)".formatted(client.text(), log, client.line()))
-          .orElse("no source tells anything of etcd at that time");
+          .orElse("no source has anything of etcd at that time");
     }
     return "no incident in "
         + (lines == 1 ? "1 line" : lines + " lines")

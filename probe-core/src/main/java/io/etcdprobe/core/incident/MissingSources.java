@@ -94,11 +94,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     if (!sure) {
       add(
           missing,
-          "metrics of %: they tell slow disks from missing processors",
+          "metrics of %: they distinguish slow disks from missing processors",
           member -> !member.measured(from, to));
       add(
           missing,
-          "logs of %: they tell when each thing happened",
+          "logs of %: they show when each thing happened",
           member -> !member.logs(from, to));
     }
     return missing;
