@@ -91,12 +91,10 @@ public final class ProbeProcess {
     command.addAll(classesLog());
     command.add("io.etcdprobe.cli.Main");
     command.addAll(List.of(arguments));
-    // node-problem-detector gives it five seconds, the start of its JVM included.
-    boolean hurried = command.contains("--format=npd");
     Path out = Files.createTempFile(scratch, "out", "");
     Path err = Files.createTempFile(scratch, "err", "");
     Process process =
-        new ProcessBuilder(hurried ? Priority.raised(command) : command)
+        new ProcessBuilder(Priority.raised(command))
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();

@@ -9,6 +9,8 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,7 +50,8 @@ class MonitorsTest {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  @TempDir Path directory;
+  @TempDir(factory = MemoryDirectory.class)
+  Path directory;
 
   private record Checked(int status, String output) {}
 
@@ -220,7 +223,7 @@ class MonitorsTest {
                         .replace(INSTALLED, installed + "/")
                         .replace(":9579", ":" + port)));
     ProcessBuilder command =
-        new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
+        new ProcessBuilder(Priority.raised(words)).redirectError(ProcessBuilder.Redirect.DISCARD);
     command.environment().put("HOST_IP", "127.0.0.1");
     long start = System.nanoTime();
     Process process = command.start();

@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,24 +122,24 @@ class HttpListenerUsersTest {
   @Test
   void shouldTakeAsLongForAnUnknownNameAsForAWrongPasswordAndNoTimeForOneThatIsKnown()
       throws Exception {
-    long known = median("prometheus", asked -> "right");
-    long wrong = median("prometheus", asked -> "wrong" + asked);
-    long unknown = median("nobody", asked -> "wrong" + asked);
+    long known = Long.MAX_VALUE;
+    long wrong = Long.MAX_VALUE;
+    long unknown = Long.MAX_VALUE;
+    // In turns, and the quickest of each: other work on the machine only adds time.
+    for (int round = 0; round < 6; round++) {
+      known = Math.min(known, nanos("prometheus", "right"));
+      wrong = Math.min(wrong, nanos("prometheus", "wrong" + round));
+      unknown = Math.min(unknown, nanos("nobody", "wrong" + round));
+    }
 
     assertThat(unknown).isBetween(wrong / 2, wrong * 2);
     assertThat(known).isLessThan(wrong / 2);
   }
 
-  private long median(String name, IntFunction<String> password) throws Exception {
-    long[] nanos = new long[5];
-    ask("/-/healthy", name, password.apply(-1));
-    for (int i = 0; i < nanos.length; i++) {
-      long start = System.nanoTime();
-      ask("/-/healthy", name, password.apply(i));
-      nanos[i] = System.nanoTime() - start;
-    }
-    Arrays.sort(nanos);
-    return nanos[nanos.length / 2];
+  private long nanos(String name, String password) throws Exception {
+    long start = System.nanoTime();
+    ask("/-/healthy", name, password);
+    return System.nanoTime() - start;
   }
 
   /** Clients that ask with wrong passwords, a new one each time, until this object is closed. */

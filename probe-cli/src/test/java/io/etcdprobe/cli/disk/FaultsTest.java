@@ -236,7 +236,7 @@ class FaultsTest {
     Result result =
         ProbeProcess.start(
                 scratch,
-                Priority.raised(List.of()),
+                List.of(),
                 "disk",
                 "--rate=500",
                 "--duration=4s",

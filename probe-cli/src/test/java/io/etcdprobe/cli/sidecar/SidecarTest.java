@@ -230,8 +230,8 @@ class SidecarTest {
         () -> sidecar.said().contains("the old one is kept: " + file + ":5: interval: '1' has no"));
     assertThat(entries(other)).isNotEmpty();
 
-    long before = System.nanoTime();
     sidecar.signal("TERM");
+    long before = System.nanoTime();
     Result result = sidecar.await();
     assertThat(result.status()).isZero();
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(3));
@@ -251,8 +251,8 @@ class SidecarTest {
     // The log reports several changes once in ten seconds, and the sync still hangs then.
     sidecar.until("a sync hangs", () -> sidecar.said().contains("has not answered for"));
 
-    long before = System.nanoTime();
     sidecar.signal("TERM");
+    long before = System.nanoTime();
     sidecar.until("its file is gone", () -> entries(disk).isEmpty());
 
     assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(3));

@@ -14,6 +14,7 @@ import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Priority;
+import io.etcdprobe.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,7 +174,14 @@ class ClusterKindsTest {
               .redirectOutput(scratch.resolve("proxy.log").toFile())
               .start();
       try {
-        EtcdMember.awaitHealthy("http://" + address);
+        // Waits until it serves.
+        Programs.run(
+            new ProcessBuilder(
+                build.ctl().toString(),
+                "--endpoints=" + address,
+                "--command-timeout=25s",
+                "get",
+                "a"));
         Result result = watch("http://" + address, "--for=12s");
 
         JsonNode report = report(result);

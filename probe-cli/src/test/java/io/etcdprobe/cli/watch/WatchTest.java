@@ -12,7 +12,6 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,11 +43,10 @@ class WatchTest {
   @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
   void shouldSeeAHealthyClusterNameItsMembersAndEndSoon(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
-    List<String> prefix = Priority.raised(List.of());
     ProbeProcess watch =
         ProbeProcess.start(
             scratch,
-            prefix,
+            List.of(),
             "watch",
             "--once",
             "--for=20s",
