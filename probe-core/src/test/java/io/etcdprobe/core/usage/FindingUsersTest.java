@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.usage.FindingUsers.Sight;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -158,5 +159,18 @@ class FindingUsersTest {
 
     assertThat(completed(history, Sight.ALL, 605, finding("m3", Cause.DISK_SLOW, 600)).text())
         .contains("Meanwhile a b?c (system.slice) wrote");
+  }
+
+  @Test
+  void shouldReadOftenOnlyBrieflyForAFindingOfSeverityInfo() {
+    Finding warning = finding("m3", Cause.DISK_STALL, 600);
+    Finding info = RecordBuilder.from(warning).with("severity", Severity.INFO).build();
+
+    assertThat(completed(backupUntil(612), Sight.ALL, 612, info).text()).contains("backup");
+    assertThat(users.recent()).isTrue();
+    assertThat(completed(backupUntil(630), Sight.ALL, 630, info).text()).contains("backup");
+    assertThat(users.recent()).isFalse();
+    assertThat(completed(backupUntil(630), Sight.ALL, 630, warning).text()).contains("backup");
+    assertThat(users.recent()).isTrue();
   }
 }
