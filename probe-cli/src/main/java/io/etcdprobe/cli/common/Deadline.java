@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * The time that node-problem-detector gives. After 5 s it kills a check, and the condition then
  * contains nothing of what the check knew. So the command is asked to stop before, and if it does
- * not, the process ends with what is known. For whoever reads another format there is no such time.
+ * not, the process ends with what is known. Other formats have no deadline.
  */
 public final class Deadline implements AutoCloseable {
 
