@@ -3,15 +3,18 @@ package io.etcdprobe.fsync.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
 import io.etcdprobe.core.latency.LatencyProfile;
 import io.etcdprobe.core.stall.StallOrigin;
 import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -88,6 +91,45 @@ class NoiseMonitorTest {
       assertThat(device.flushes()).isEqualTo(3);
       assertThat(device.othersWrittenBytes()).isEqualTo(16 * 512 - 4096);
     }
+  }
+
+  @Test
+  void shouldNameWhoElseWroteToTheDiskAndNotItself() throws Exception {
+    write(sys, "class/block/vda/stat", "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0");
+    Files.createSymbolicLink(
+        Files.createDirectories(sys.resolve("dev/block")).resolve("254:0"),
+        sys.resolve("class/block/vda"));
+    int own = Math.toIntExact(ProcessHandle.current().pid());
+    try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
+      await(NoiseMonitorTest::hasReadTheProcesses);
+      writer(own, "java", 99_999);
+      writer(own + 1, "etcd", 4000);
+      writer(own + 2, "backup", 9000);
+      write(sys, "class/block/vda/stat", "0 0 0 0 8 0 1000 0 0 0 0 0 0 0 0 3 4");
+      HostNoise noise = monitor.finish(4096, 0, new SlowestOperations(), MILLI);
+
+      assertThat(noise.otherWriters())
+          .containsExactly(
+              new OtherWriter(own + 2, "backup", 9000, 0),
+              new OtherWriter(own + 1, "etcd", 4000, 0));
+    }
+  }
+
+  /** The sampler waits before each turn, and reads the processes in its first one. */
+  private static boolean hasReadTheProcesses() {
+    return Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
+        .anyMatch(one -> one.getThreadName().equals("host-sampler") && one.getWaitedCount() > 2);
+  }
+
+  /** A new process with a file on vda. It appears at once, as the sampler may be reading. */
+  private void writer(int pid, String command, long bytes) throws IOException {
+    Path process = root.resolve("new");
+    write(process, "comm", command + "\n");
+    write(process, "io", "write_bytes: " + bytes + "\n");
+    write(process, "task/" + pid + "/io", "write_bytes: " + bytes + "\n");
+    write(process, "mountinfo", "30 1 254:0 / / rw - ext4 /dev/vda rw\n");
+    write(process, "fdinfo/3", "pos:\t" + bytes + "\nflags:\t0100001\nmnt_id:\t30\n");
+    Files.move(process, proc.resolve(Integer.toString(pid)), StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Test

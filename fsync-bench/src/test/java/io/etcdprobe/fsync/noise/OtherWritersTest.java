@@ -300,6 +300,40 @@ class OtherWritersTest {
   }
 
   @Test
+  void shouldNameTheFiveThatWroteMost() throws Exception {
+    begin();
+    for (int pid = 1; pid <= 8; pid++) {
+      process(pid, "writer" + pid, pid * 1000L, 0);
+      file(pid, 3, DATA, "/data/" + pid, pid * 1000L);
+    }
+    read();
+
+    assertThat(writers.since(Long.MAX_VALUE, List.of()))
+        .extracting(OtherWriter::pid)
+        .containsExactly(8, 7, 6, 5, 4);
+  }
+
+  @Test
+  void shouldNameNobodyWhoIsIdleOrHasNoCounter() throws Exception {
+    process(11, "idle", 7, 0);
+    file(11, 3, DATA, "/data/idle", 7);
+    begin();
+    Files.createDirectories(proc.resolve("13"));
+    read();
+
+    assertThat(named()).isEmpty();
+  }
+
+  @Test
+  void shouldNameNobodyWhereThereIsNoProc() {
+    writers = new OtherWriters(root.resolve("nowhere"), OURSELVES, open);
+    begin();
+    read();
+
+    assertThat(named()).isEmpty();
+  }
+
+  @Test
   void shouldSurviveWhatIsMalformedOrGone() throws Exception {
     begin();
     write("60/io", "binary \u0000\u0001 garbage");

@@ -94,7 +94,8 @@ class MaintenanceRuleTest {
 
     assertThat(judge(cluster(leader, follower("m2").healthy(32))))
         .extracting(Suspicion::cause)
-        .contains(Cause.MAINTENANCE, Cause.DISK_STALL);
+        .filteredOn(cause -> cause != Cause.NOT_SERVING)
+        .containsExactlyInAnyOrder(Cause.MAINTENANCE, Cause.DISK_STALL);
   }
 
   @Test
