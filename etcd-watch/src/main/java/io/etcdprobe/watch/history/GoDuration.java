@@ -3,6 +3,9 @@ package io.etcdprobe.watch.history;
 /** Reads durations as Go prints them: {@code 1m2.5s}, {@code 123.4ms}, {@code 12µs}. */
 final class GoDuration {
 
+  /** Go writes no more digits, and a long holds these. */
+  private static final int LONGEST_NUMBER = 18;
+
   private GoDuration() {}
 
   /** Seconds, or NaN if it is none. A plain number is seconds, as zap may write a duration. */
@@ -12,23 +15,22 @@ final class GoDuration {
     boolean any = false;
     while (at < to) {
       int number = at;
-      double value = 0;
-      double scale = 0;
+      long digits = 0;
+      long scale = 0;
       for (; at < to && (ByteSearch.digit(bytes[at]) || bytes[at] == '.'); at++) {
-        if (bytes[at] == '.') {
-          if (scale != 0) {
-            return Double.NaN;
-          }
+        if (bytes[at] != '.') {
+          digits = digits * 10 + bytes[at] - '0';
+          scale *= 10;
+        } else if (scale == 0) {
           scale = 1;
         } else {
-          value = value * 10 + bytes[at] - '0';
-          scale *= 10;
+          return Double.NaN;
         }
       }
-      if (at == number) {
+      if (at == number || at - number > LONGEST_NUMBER) {
         return any ? seconds : Double.NaN;
       }
-      value = scale == 0 ? value : value / scale;
+      double value = scale == 0 ? digits : (double) digits / scale;
       int unit = at;
       while (at < to && !ByteSearch.digit(bytes[at]) && letter(bytes[at])) {
         at++;

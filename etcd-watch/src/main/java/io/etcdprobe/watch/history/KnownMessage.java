@@ -191,10 +191,9 @@ enum KnownMessage {
       "start to snapshot",
       "saved snapshot",
       "compacted Raft logs",
-      "compacted raft log at ",
-      "purged file",
-      "compact tree index",
-      "store.index: compact "),
+      "compacted raft log at "),
+  /** The same without the member's identifier. */
+  ANONYMOUS_ROUTINE("purged file", "compact tree index", "store.index: compact "),
   /** raft/node.go: {@code raft.node: ID elected leader ID at term N} and the like. */
   NODE("raft.node: ");
 

@@ -21,6 +21,8 @@ final class LineFields {
   private static final SearchText CALLER = SearchText.of("\"caller\":\"");
   private static final SearchText ERROR = SearchText.of("\"error\":\"");
   private static final SearchText REQUEST = SearchText.of("\"request\":\"");
+  private static final SearchText READ_ONLY = SearchText.of("read-only ");
+  private static final SearchText LOGIN = SearchText.of("authenticate:");
   private static final SearchText RESULT = SearchText.of("\" with result \"");
   private static final SearchText RESPONSE = SearchText.of("\"response\":\"");
 
@@ -35,6 +37,12 @@ final class LineFields {
   /** Whether the message or the fields behind it contain a text. */
   boolean contains(String text) {
     return find(shape.message(), shape.end(), texts.computeIfAbsent(text, SearchText::of)) >= 0;
+  }
+
+  /** Whether the line's slow request changes nothing: a read, or a login. */
+  boolean readOnly() {
+    return find(shape.message(), shape.end(), READ_ONLY) >= 0
+        || find(shape.message(), shape.end(), LOGIN) >= 0;
   }
 
   private int find(int from, int to, SearchText text) {

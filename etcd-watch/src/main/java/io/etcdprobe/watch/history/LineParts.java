@@ -19,10 +19,14 @@ final class LineParts {
   /** A line of etcd's client, which is part of other programs, such as kube-apiserver. */
   private static final SearchText CLIENT = SearchText.of("\"logger\":\"etcd-client\"");
 
-  private static final SearchText FILE = SearchText.of("\"caller\":\"");
-
   /** A line of the client of etcd 3.4. */
   private static final SearchText OLD_CLIENT = SearchText.of("\"caller\":\"clientv3/");
+
+  /** Part of both, and of few other lines. */
+  private static final SearchText ANY_CLIENT = SearchText.of("client");
+
+  /** {@code 2026-12-01T06:30:00.123456789+03:00",}. */
+  private static final int LONGEST_TIME_BYTES = 37;
 
   private static final SearchText BAR = SearchText.of(" | ");
 
@@ -143,16 +147,22 @@ final class LineParts {
       time++;
     }
     int found = ByteSearch.find(bytes, time, end, MESSAGE);
-    int file = ByteSearch.find(bytes, time, end, FILE);
-    if (found < 0
-        || ByteSearch.find(bytes, time, found, CLIENT) >= 0
-        || (file >= 0 && ByteSearch.startsWith(bytes, file, end, OLD_CLIENT))) {
+    if (found < 0 || ofClient(found)) {
       return false;
     }
     json = true;
     message = found + MESSAGE.length();
     messageEnd = ByteSearch.closing(bytes, message, end);
     return true;
+  }
+
+  /** Whether etcd's client wrote the line, whose field of the message begins here. */
+  private boolean ofClient(int field) {
+    // zap writes the logger and the caller before the message. A log store may put them behind it.
+    int to = field - time > LONGEST_TIME_BYTES ? field : end;
+    return ByteSearch.find(bytes, time, to, ANY_CLIENT) >= 0
+        && (ByteSearch.find(bytes, time, to, CLIENT) >= 0
+            || ByteSearch.find(bytes, time, to, OLD_CLIENT) >= 0);
   }
 
   /** {@code 2026-12-01 06:30:00.123456 W | etcdserver: message}. */

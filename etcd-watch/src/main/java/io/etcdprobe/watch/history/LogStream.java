@@ -24,6 +24,12 @@ final class LogStream {
   /** A member stands for election at most once in an election timeout, which is 1 s and more. */
   private static final long ELECTION_NANOS = 900_000_000L;
 
+  /** The keys of so many slow requests are always read. They are some 15 MB of log. */
+  static final int REQUESTS_WITH_KEYS = 50_000;
+
+  /** An incident ends after a minute without trouble. */
+  private static final long AFTER_TROUBLE_NANOS = 60_000_000_000L;
+
   private final String key;
   private final String nearbyKey;
   private final String label;
@@ -47,6 +53,8 @@ final class LogStream {
   private boolean ownVote;
   private boolean otherVotes;
   private long added;
+  private long slowRequests;
+  private long trouble = Long.MIN_VALUE / 2;
   private long died = Long.MIN_VALUE / 2;
 
   /**
@@ -253,10 +261,23 @@ final class LogStream {
     }
     died = type == EventType.DIED ? line.at() : died;
     if (asked(line.at())) {
-      events.add(
-          Event.of(type, writer, peer, line.at(), line.latest(), 1, seconds, seconds, origin)
-              .withRequests(requests));
+      Event event = Event.of(type, writer, peer, line.at(), line.latest(), 1, seconds, seconds, origin);
+      trouble = event.trouble() ? line.at() : trouble;
+      events.add(requests.isEmpty() ? event : event.withRequests(requests));
     }
+  }
+
+  /**
+   * Whether the keys of a slow request are worth reading, which takes longer than all the rest of its
+   * line. They are shown in incidents only. So in a very long log they are read only in the minute after trouble.
+   *
+   * @param seconds how long the request took
+   */
+  boolean needsKeys(long at, double seconds) {
+    return asked(at)
+        && (++slowRequests <= REQUESTS_WITH_KEYS
+            || seconds >= Event.FELT_SECONDS
+            || Math.abs(at - trouble) <= AFTER_TROUBLE_NANOS);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.etcdprobe.core.incident.PeerNames;
 import io.etcdprobe.core.source.ClientCounter;
 import io.etcdprobe.core.source.ClientRequests;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes events of etcd's messages. Use from one thread. */
@@ -174,6 +175,7 @@ final class MessageEvents {
         writer.opened(line.at());
       }
       case ROUTINE -> writer.id(words.word("local-member-id", null));
+      case ANONYMOUS_ROUTINE -> {}
       case STOPPED -> line.add(EventType.STOPPED);
       case NODE -> node(line);
     }
@@ -203,9 +205,10 @@ final class MessageEvents {
     double took = words.seconds("took", "took too long (");
     took = Double.isNaN(took) ? words.seconds("took", "took too long [") : took;
     if (!Double.isNaN(took)) {
-      boolean read = words.contains("read-only ") || words.contains("authenticate:");
       line.request(
-          read ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY, took, words.slowRequest(took));
+          words.readOnly() ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
+          took,
+          line.writer().needsKeys(line.at(), took) ? words.slowRequest(took) : Optional.empty());
     }
   }
 

@@ -54,6 +54,9 @@ public final class LinePrefix {
    * @param at where etcd's part begins
    */
   public void look(byte[] bytes, int from, int at) {
+    if (from == at && last.length == 0) {
+      return;
+    }
     length = 0;
     int word = from;
     for (int i = from; i <= at; i++) {

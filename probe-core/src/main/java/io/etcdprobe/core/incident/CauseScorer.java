@@ -246,7 +246,7 @@ final class CauseScorer {
     List<Event> slow =
         IncidentEvents.where(
             incident.of(member, EventType.SLOW_APPLY),
-            event -> event.atLeastSeconds() >= SlownessFilter.FELT_SECONDS);
+            event -> event.atLeastSeconds() >= Event.FELT_SECONDS);
     if (incident.impact() == Impact.SLOW && incident.slowSyncs(member).isEmpty()) {
       add(member, Cause.OVERLOAD, MEDIUM + WEAK, slow);
       // It has much to remove, or its commits are slow.

@@ -38,6 +38,9 @@ public record Event(
     Origin origin,
     List<SlowRequestGroup> requests) {
 
+  /** A request that takes this long is felt by all who wait for the API. */
+  public static final double FELT_SECONDS = 1;
+
   /** Takes a copy of the list. */
   public Event {
     requests = List.copyOf(requests);
@@ -206,6 +209,16 @@ public record Event(
       }
     }
     return false;
+  }
+
+  /** Whether it is trouble by itself, with any timing and in logs of any length. */
+  public boolean trouble() {
+    return switch (type) {
+      case SLOW_REQUEST, SLOW_APPLY -> atLeastSeconds() >= FELT_SECONDS;
+      // Metrics also count single messages that were lost.
+      case UNREACHABLE -> !origin.metrics();
+      default -> type.anchors();
+    };
   }
 
   /** Whether it has a duration. */

@@ -13,9 +13,6 @@ import java.util.Set;
 /** The events that make an incident in which the leadership was not at stake. */
 final class SlownessFilter {
 
-  /** A request that takes this long is felt by all who wait for the API. */
-  static final double FELT_SECONDS = 1;
-
   private static final double LONG_DEFRAGMENTATION_SECONDS = 5;
 
   /**
@@ -64,16 +61,6 @@ final class SlownessFilter {
     return event.is(EventType.SLOW_REQUEST, EventType.SLOW_APPLY, EventType.SLOW_READ_INDEX);
   }
 
-  /** Whether an event is trouble by itself, whatever the timing and the length of the logs. */
-  static boolean isTrouble(Event event) {
-    return switch (event.type()) {
-      case SLOW_REQUEST, SLOW_APPLY -> event.atLeastSeconds() >= FELT_SECONDS;
-      // Metrics also count single messages that were lost.
-      case UNREACHABLE -> !event.origin().metrics();
-      default -> event.type().anchors();
-    };
-  }
-
   /** Whether an event is such a type. */
   boolean contain(Event event) {
     return switch (event.type()) {
@@ -87,7 +74,7 @@ final class SlownessFilter {
       case COMPACTION -> event.atLeastSeconds() >= LONG_COMPACTION_SECONDS;
       // Programs that add members try again until it works, and some clients never will.
       case CHANGE_REFUSED, DISTRUSTED -> excerpt;
-      default -> isTrouble(event);
+      default -> event.trouble();
     };
   }
 }

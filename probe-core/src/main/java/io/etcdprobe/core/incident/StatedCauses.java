@@ -238,7 +238,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
               incident.course(EventType.CHANGE_REFUSED),
               event -> event.quote().startsWith(NOT_ACCEPTED)));
     }
-    if (incident.course().stream().noneMatch(SlownessFilter::isTrouble)) {
+    if (incident.course().stream().noneMatch(Event::trouble)) {
       taker.add(
           Finding.CLUSTER, Cause.CHANGE_REFUSED, STRONG, incident.course(EventType.CHANGE_REFUSED));
     }
