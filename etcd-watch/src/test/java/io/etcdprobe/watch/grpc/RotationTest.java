@@ -183,13 +183,17 @@ class RotationTest {
 
   @Test
   void shouldBeLetInAgainOnceAnExpiredCertificateIsReplaced(@TempDir Path data) throws Exception {
-    use(old.caFile(), old.issueUntil("brief-probe", Instant.now().plusSeconds(4)));
+    use(old.caFile(), old.issue("first-probe", "DNS:probe"));
     Credentials credentials = Credentials.of(access, FAST, InstantSource.system());
     try (EtcdMember etcd = start(data);
         MemberSources sources = new MemberSources(credentials, TIMEOUT, MetricsEndpoints.NONE);
         MemberSource member = sources.source(etcd.endpoint())) {
       Await.until("it leads", () -> !etcd.alive() || member.linearizableRead("a").ok());
-      Await.until("it has expired", () -> !sources.notices().isEmpty());
+      // Only now, as the start of a member may take longer than this certificate lasts.
+      Identity first = credentials.identity();
+      use(old.caFile(), old.issueUntil("brief-probe", Instant.now().plusSeconds(4)));
+      Await.until("it is used", () -> member.status().ok() && credentials.identity() != first);
+      Await.until("it has expired", () -> member.status().ok() && !sources.notices().isEmpty());
       answer(member.status());
       etcd.kill();
       etcd.restart();
