@@ -226,6 +226,8 @@
             <configuration>
               <executable>java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>${project.basedir}/src/dist/Distribution.java</argument>
                 <argument>${project.basedir}</argument>
                 <argument>${project.version}</argument>

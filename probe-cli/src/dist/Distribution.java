@@ -155,7 +155,12 @@ final class Distribution {
   /** Manual pages and completions, where packages have them. The program itself writes them. */
   private void describe() throws IOException, InterruptedException {
     List<String> program =
-        List.of(OWN_JDK.resolve("bin/java").toString(), "-jar", home.resolve(JAR).toString());
+        List.of(
+            OWN_JDK.resolve("bin/java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-jar",
+            home.resolve(JAR).toString());
     Path share = home.resolve("share");
     programs.run(target, with(program, "manual", share.resolve("man/man1").toString()));
     Map<String, String> completions =
