@@ -2,6 +2,7 @@ package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.incident.EventType;
 import io.etcdprobe.core.source.ClientLogError;
+import io.etcdprobe.core.source.LineOrder;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What lines that are not in etcd's form show of etcd: the kernel or systemd, that it was killed as
  * there was no memory left ({@code dmesg -T}, {@code journalctl -k}); Go, that the process ended
- * ({@code panic: ...}); clients, that its database is full, or that they do not reach it.
+ * ({@code panic: ...}); systemd, that it got SIGKILL; clients, that its database is full, or that
+ * they do not reach it.
  */
 final class ForeignLines {
 
@@ -22,6 +24,7 @@ final class ForeignLines {
   private static final SearchText SERVICE = SearchText.of("etcd.service: ");
   private static final SearchText KILLER = SearchText.of("OOM killer");
   private static final SearchText RESULT = SearchText.of("Failed with result 'oom-kill'");
+  private static final SearchText SIGKILL = SearchText.of("code=killed, status=9/KILL");
   private static final SearchText TASK = SearchText.of("task=etcd,");
   private static final SearchText CONTAINER = SearchText.of("Task in /");
   private static final SearchText LIMIT = SearchText.of(" killed as a result of limit of /");
@@ -63,7 +66,17 @@ final class ForeignLines {
    */
   private record Killed(LogStream stream, long at, long number, String container) {}
 
+  /** Knows whose lines are being read. */
+  interface Writers {
+
+    /**
+     * The member of a line by what stands before an index, or around the line; empty if unknown.
+     */
+    String of(byte[] line, int from, int at);
+  }
+
   private final ZoneId zone;
+  private final Writers writers;
   private final LogTimestamp stamp;
   private final long fromNanos;
   private final long toNanos;
@@ -74,15 +87,17 @@ final class ForeignLines {
   private @Nullable ClientLogError client;
 
   /**
-   * @param zone of times that name none
+   * @param stamp reads the times of etcd's lines too, so that each takes a missing year from the
+   *     other
    * @param fromNanos what clients complained of before this time, since the epoch, does not count
    * @param toNanos the same after this time
    */
-  ForeignLines(ZoneId zone, long fromNanos, long toNanos) {
-    this.zone = zone;
+  ForeignLines(LogTimestamp stamp, Writers writers, long fromNanos, long toNanos) {
+    this.zone = stamp.zone();
+    this.writers = writers;
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
-    this.stamp = new LogTimestamp(zone);
+    this.stamp = stamp;
   }
 
   /** Begins a file. */
@@ -125,9 +140,7 @@ final class ForeignLines {
           stream == null || at == LogTimestamp.NONE
               ? null
               : new Killed(stream, at, number, container(ByteSearch.text(line, task, limit)));
-    } else if (killed != null
-        && (ByteSearch.find(line, from, to, KILL_PROCESS) >= 0
-            || ByteSearch.find(line, from, to, KILLED_PROCESS) >= 0)) {
+    } else if (killed != null && killsProcess(line, from, to)) {
       killed = null;
     }
     if (client == null
@@ -160,28 +173,45 @@ final class ForeignLines {
   boolean read(byte[] line, int from, int to, LogStreams streams, String source, long number) {
     note(line, from, to, streams, number);
     EventType type = type(line, from, to);
-    LogStream stream = type == null ? null : streams.of(host(line, from, to));
-    if (type == null || stream == null) {
+    if (type == null) {
       return false;
     }
-    boolean panic = type == EventType.DIED;
+    int panic = type == EventType.DIED ? panic(line, from, to) : -1;
+    String host = panic >= 0 ? writers.of(line, from, panic) : host(line, from, to);
+    boolean ofClient = type == EventType.QUOTA_REACHED;
+    LogStream stream =
+        streams.of(host.isEmpty() && !ofClient ? writers.of(line, from, from) : host);
+    // Every Go program ends by a panic. It counts if that program wrote lines of etcd before.
+    if (stream == null || (panic >= 0 && !stream.isMember())) {
+      return false;
+    }
     // A panic may name any number, such as a page's.
-    long at = time(line, from, panic ? panic(line, from, to) : to);
-    if (panic ? !stream.isMember() : at == LogTimestamp.NONE) {
-      return false;
-    }
-    // Every Go program ends so. This one wrote lines of etcd before.
-    at = at == LogTimestamp.NONE ? stream.latest() : at;
-    String quote = "";
-    if (panic) {
-      int begin = panic(line, from, to);
-      quote = ByteSearch.text(line, begin, Math.min(to, begin + LONGEST_QUOTE));
-    } else {
+    long at = time(line, from, panic >= 0 ? panic : to);
+    if (panic >= 0) {
+      at = at == LogTimestamp.NONE ? stream.latest() : at;
+    } else if (at != LogTimestamp.NONE) {
       stream.known();
       stream.seen(at, stamp.zoned());
+    } else if (type == EventType.OUT_OF_MEMORY && killsProcess(line, from, to)) {
+      // dmesg without -T has only the seconds since the kernel's start.
+      at = LineOrder.FIRST_NANOS;
+      if (!stream.isMember()) {
+        stream.known();
+        stream.seen(at, true);
+      }
+    } else {
+      return false;
     }
+    int begin = panic >= 0 ? panic : ByteSearch.find(line, from, to, SIGKILL);
+    String quote =
+        begin < 0 ? "" : ByteSearch.text(line, begin, Math.min(to, begin + LONGEST_QUOTE));
     new LogLine(stream, at, at, source, number).quoted(type, "", quote);
     return true;
+  }
+
+  private static boolean killsProcess(byte[] line, int from, int to) {
+    return ByteSearch.find(line, from, to, KILL_PROCESS) >= 0
+        || ByteSearch.find(line, from, to, KILLED_PROCESS) >= 0;
   }
 
   /** The last part of a control group: {@code /kubepods/burstable/pod812/0f0f0f0f0f0f}. */
@@ -218,6 +248,10 @@ final class ForeignLines {
                 || ByteSearch.find(line, from, to, RESULT) >= 0);
     if (service || ByteSearch.find(line, from, to, TASK) >= 0) {
       return EventType.OUT_OF_MEMORY;
+    }
+    if (ByteSearch.find(line, from, to, SERVICE) >= 0
+        && ByteSearch.find(line, from, to, SIGKILL) >= 0) {
+      return EventType.DIED;
     }
     boolean full =
         ByteSearch.find(line, from, to, ALARM) >= 0

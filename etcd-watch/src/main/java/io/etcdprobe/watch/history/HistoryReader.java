@@ -141,7 +141,10 @@ public final class HistoryReader {
   }
 
   /** Takes one of many files. Most have nothing of etcd. */
-  private void among(SourceFacts facts) {
+  private void among(@Nullable SourceFacts facts) {
+    if (facts == null) {
+      return;
+    }
     if (facts.useful()) {
       sources.add(facts);
     } else {
@@ -159,7 +162,10 @@ public final class HistoryReader {
   }
 
   /** Adds what the user gave, with the first file in it that could not be read. */
-  private void add(SourceFacts facts) {
+  private void add(@Nullable SourceFacts facts) {
+    if (facts == null) {
+      return;
+    }
     String problem =
         "of which %d %s not read: %s".formatted(unread, unread == 1 ? "was" : "were", firstUnread);
     boolean all = unread == 0 || facts.problem() != null;
@@ -167,11 +173,13 @@ public final class HistoryReader {
     unread = 0;
   }
 
-  private SourceFacts archive(FileType type, InputStream in, String name, String path) {
+  /** What is left to report of an archive; null if each of its files is a source by itself. */
+  private @Nullable SourceFacts archive(FileType type, InputStream in, String name, String path) {
     if (archives == MOST_ARCHIVES) {
       return SourceFacts.unread(name, "is an archive deep within others; unpack it");
     }
     int before = passed;
+    int listed = sources.size();
     archives++;
     try {
       TarArchive.Taker taker = (file, content) -> among(content(content, file, path + '/' + file));
@@ -185,7 +193,7 @@ public final class HistoryReader {
     } finally {
       archives--;
     }
-    return others(name, passed - before);
+    return passed == before && sources.size() > listed ? null : others(name, passed - before);
   }
 
   /** Whether it is a link to something outside. What is inside is read without the link. */
@@ -197,7 +205,7 @@ public final class HistoryReader {
     }
   }
 
-  private SourceFacts file(Path path, String name) throws IOException {
+  private @Nullable SourceFacts file(Path path, String name) throws IOException {
     try (InputStream raw = Files.newInputStream(path)) {
       return content(raw, name, path.toString());
     }
@@ -212,7 +220,7 @@ public final class HistoryReader {
     add(content(raw, name, name));
   }
 
-  private SourceFacts content(InputStream raw, String name, String path) {
+  private @Nullable SourceFacts content(InputStream raw, String name, String path) {
     BufferedInputStream in;
     FileType content;
     try {

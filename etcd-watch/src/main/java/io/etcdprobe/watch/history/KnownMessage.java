@@ -60,6 +60,14 @@ enum KnownMessage {
       "rejected the stream from peer ",
       "rejected Raft message from removed member",
       "reject message from removed member "),
+  /** rafthttp/http.go: the caller is not known as a member, or wants another member. */
+  UNKNOWN_PEER(
+      "failed to find remote peer in cluster",
+      "failed to find member ",
+      "ignored streaming request; ID mismatch",
+      "streaming request ignored (ID mismatch "),
+  /** etcdhttp: the answer to a health check. */
+  NO_LEADER("serving /health false; no leader", "/health error; no leader"),
   /** etcdserver/server.go: after the start, if there is no quorum. */
   NOT_PUBLISHED("failed to publish local member to cluster through raft", "publish error: "),
   /** etcdserver/corrupt.go, api/snap/snapshotter.go and embed/etcd.go. */

@@ -1,7 +1,6 @@
 package io.etcdprobe.watch.history;
 
 import io.etcdprobe.watch.logstore.LinePrefix;
-import java.time.ZoneId;
 
 /**
  * Finds the parts of one line of etcd's log: the member, the time, the level, and the message. The
@@ -69,8 +68,8 @@ final class LineParts {
   private boolean ofEtcd;
   private int prefixBytes;
 
-  LineParts(ZoneId zone) {
-    this.stamp = new LogTimestamp(zone);
+  LineParts(LogTimestamp stamp) {
+    this.stamp = stamp;
   }
 
   /** Begins another file, whose lines may have another prefix. */

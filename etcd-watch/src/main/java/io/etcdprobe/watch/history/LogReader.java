@@ -34,6 +34,7 @@ public final class LogReader {
   private static final long COARSE_NANOS = 999_999_999;
 
   private static final SearchText LOGFMT = SearchText.of(LogfmtLine.FIELD);
+  private static final SearchText LOGFMT_MESSAGE = SearchText.of("msg=");
   private static final SearchText TIME = SearchText.of("time=\"");
 
   private final EventStore eventStore;
@@ -48,6 +49,7 @@ public final class LogReader {
   private final RaftEvents raft;
   private final ForeignLines foreign;
   private final FirstError errors = new FirstError();
+  private final MemberHeading heading = new MemberHeading();
   private final ProbeRecords own;
   private final StoredJsonLines records =
       new StoredJsonLines(
@@ -59,9 +61,6 @@ public final class LogReader {
 
   /** What a log store has on the line; {@link StoredLine#NONE} if it was in none. */
   private StoredLine store = StoredLine.NONE;
-
-  /** The member that the last heading in the file names. */
-  private String heading = "";
 
   /** The member of the JSON that is being read, by the prefix before it. */
   private String around = "";
@@ -92,11 +91,14 @@ public final class LogReader {
   public LogReader(EventStore eventStore, ZoneId zone, long fromNanos, long toNanos) {
     this.eventStore = eventStore;
     this.streams = new LogStreams(eventStore, fromNanos, toNanos);
-    this.shape = new LineParts(zone);
+    LogTimestamp stamp = new LogTimestamp(zone);
+    this.shape = new LineParts(stamp);
     this.words = new LineFields(shape);
     this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
     this.events = new MessageEvents(shape, peers, clients);
-    this.foreign = new ForeignLines(zone, fromNanos, toNanos);
+    this.foreign =
+        new ForeignLines(
+            stamp, (line, from, at) -> writer(shape.member(line, from, at)), fromNanos, toNanos);
     this.raft = new RaftEvents(shape, peers, fromNanos, toNanos);
   }
 
@@ -116,7 +118,7 @@ public final class LogReader {
     omitted = 0;
     timeless = false;
     errors.forget();
-    heading = "";
+    heading.forget();
     looked = false;
     labelled = false;
     formed = 0;
@@ -247,14 +249,14 @@ public final class LogReader {
         around = shape.member(buffer, from, at);
         records.line(buffer, at, to, line);
         around = "";
-      } else if (ByteSearch.find(buffer, from, to, LOGFMT) >= 0) {
+      } else if (ByteSearch.find(buffer, from, to, LOGFMT) >= 0
+          && ByteSearch.find(buffer, from, to, LOGFMT_MESSAGE) >= 0) {
         around =
             shape.member(buffer, from, Math.max(from, ByteSearch.find(buffer, from, to, TIME)));
         stored(LogfmtLine.of(ByteSearch.text(buffer, from, to), line));
         around = "";
       } else if (!foreign(buffer, from, to) && MemberHeading.maybe(buffer, from, to)) {
-        String member = MemberHeading.member(ByteSearch.text(buffer, from, to));
-        heading = member.isEmpty() ? heading : member;
+        heading.line(ByteSearch.text(buffer, from, to), line);
       }
     }
   }
@@ -322,15 +324,19 @@ public final class LogReader {
     return shape.ofEtcd();
   }
 
-  /** The line's member, by anything but its own words; empty if unknown. */
-  private String writer() {
-    String member = store.member().isEmpty() ? shape.member() : store.member();
-    return member.isEmpty() ? heading : member;
+  /**
+   * The line's member, by anything but its own words; empty if unknown.
+   *
+   * @param prefix the member that its prefix names; empty if none
+   */
+  private String writer(String prefix) {
+    String member = store.member().isEmpty() ? prefix : store.member();
+    return member.isEmpty() ? heading.member() : member;
   }
 
   private void event() {
     formed++;
-    LogStream stream = streams.of(writer());
+    LogStream stream = streams.of(writer(shape.member()));
     long at = shape.nanos(store.time());
     if (stream == null || at == LogTimestamp.NONE) {
       return;
@@ -374,6 +380,10 @@ public final class LogReader {
       case NAME -> streams.withName(stream, words.word(null, "name = "));
       case MEMBER -> streams.begun(stream, words.word("local-member-id", "starting member "));
       case STREAM_LOST, ROUTINE -> streams.withId(stream, words.word("local-member-id", null));
+      case SERVES, NOT_PUBLISHED ->
+          streams.withName(
+              streams.withId(stream, words.word("local-member-id", null)),
+              words.word(null, "{Name:"));
       case NODE -> streams.withId(stream, words.word(null, "raft.node: "));
       default -> stream;
     };

@@ -24,6 +24,11 @@ final class LogStream {
   /** A member stands for election at most once in an election timeout, which is 1 s and more. */
   private static final long ELECTION_NANOS = 900_000_000L;
 
+  /**
+   * A refused peer tries again each 100 ms (rafthttp/stream.go). Members learn of it in seconds.
+   */
+  private static final long REFUSING_NANOS = 20_000_000_000L;
+
   /** The keys of so many slow requests are always read. They are some 15 MB of log. */
   static final int REQUESTS_WITH_KEYS = 50_000;
 
@@ -52,6 +57,8 @@ final class LogStream {
   private boolean starting;
   private boolean ownVote;
   private boolean otherVotes;
+  private long firstRefusal;
+  private long lastRefusal;
   private long added;
   private long slowRequests;
   private long trouble = Long.MIN_VALUE / 2;
@@ -145,6 +152,16 @@ final class LogStream {
     boolean another = Math.abs(at - campaign) >= ELECTION_NANOS;
     campaign = another ? at : campaign;
     return another;
+  }
+
+  /**
+   * It refused a peer that it does not know. Returns whether that has gone on for longer than at a
+   * start or a change of the members.
+   */
+  boolean keepsRefusing(long at) {
+    firstRefusal = Math.abs(at - lastRefusal) > REFUSING_NANOS ? at : firstRefusal;
+    lastRefusal = at;
+    return at - firstRefusal >= REFUSING_NANOS;
   }
 
   /**
@@ -261,15 +278,17 @@ final class LogStream {
     }
     died = type == EventType.DIED ? line.at() : died;
     if (asked(line.at())) {
-      Event event = Event.of(type, writer, peer, line.at(), line.latest(), 1, seconds, seconds, origin);
+      Event event =
+          Event.of(type, writer, peer, line.at(), line.latest(), 1, seconds, seconds, origin);
       trouble = event.trouble() ? line.at() : trouble;
       events.add(requests.isEmpty() ? event : event.withRequests(requests));
     }
   }
 
   /**
-   * Whether the keys of a slow request are worth reading, which takes longer than all the rest of its
-   * line. They are shown in incidents only. So in a very long log they are read only in the minute after trouble.
+   * Whether the keys of a slow request are worth reading, which takes longer than all the rest of
+   * its line. They are shown in incidents only. So in a very long log they are read only in the
+   * minute after trouble.
    *
    * @param seconds how long the request took
    */

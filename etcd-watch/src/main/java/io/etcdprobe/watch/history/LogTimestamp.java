@@ -68,6 +68,10 @@ final class LogTimestamp {
     this.latest = LocalDateTime.now(zone).plusDays(1);
   }
 
+  ZoneId zone() {
+    return zone;
+  }
+
   int end() {
     return end;
   }

@@ -117,7 +117,16 @@ final class MessageEvents {
                   "from peer ",
                   "removed-member-id",
                   "from removed member "));
-      case NOT_PUBLISHED -> addIf(line, EventType.NOT_PUBLISHED, "timed out");
+      case NOT_PUBLISHED -> {
+        published(writer);
+        addIf(line, EventType.NOT_PUBLISHED, "timed out", "deadline exceeded");
+      }
+      case UNKNOWN_PEER -> {
+        if (writer.keepsRefusing(line.at())) {
+          line.about(EventType.UNKNOWN_PEER, words.word("remote-peer-id-from", "find member "));
+        }
+      }
+      case NO_LEADER -> line.add(EventType.REQUEST_WITHOUT_LEADER);
       case DAMAGED -> line.quoted(EventType.DATA_DAMAGED, "", words.quote());
       case ENDS -> line.quoted(EventType.DIED, "", words.quote());
       case ACCEPT -> addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
@@ -157,7 +166,7 @@ final class MessageEvents {
         took(line, EventType.COMPACTION, "took", "(took ");
       }
       case SERVES -> {
-        writer.id(words.word("local-member-id", null));
+        published(writer);
         writer.worked(line.at());
       }
       case PEER_ADDED -> added(line);
@@ -179,6 +188,12 @@ final class MessageEvents {
       case STOPPED -> line.add(EventType.STOPPED);
       case NODE -> node(line);
     }
+  }
+
+  /** A member publishes its name after its start. */
+  private void published(LogStream writer) {
+    writer.id(words.word("local-member-id", null));
+    writer.name(words.word(null, "{Name:"));
   }
 
   private void took(LogLine line, EventType type, String field, @Nullable String before) {

@@ -48,6 +48,8 @@ final class RaftEvents {
       }
     } else if (words.contains(" stepped down to follower since quorum is not active")) {
       line.add(EventType.QUORUM_INACTIVE);
+    } else if (words.contains(" no leader at term ")) {
+      line.add(EventType.REQUEST_WITHOUT_LEADER);
     } else if (words.contains(" received MsgTimeoutNow from ")) {
       line.add(EventType.HANDED_OVER);
     } else if (words.contains(" received a MsgAppResp message with ")

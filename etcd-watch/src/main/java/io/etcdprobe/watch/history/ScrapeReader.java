@@ -72,7 +72,8 @@ final class ScrapeReader {
             null,
             true,
             true,
-            worked,
+            // One scrape shows a moment, and nothing of the time around it.
+            worked && first < last,
             List.of());
   }
 }

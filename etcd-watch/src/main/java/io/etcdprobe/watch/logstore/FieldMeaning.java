@@ -32,6 +32,7 @@ enum FieldMeaning {
           "log",
           "line",
           "body",
+          "content",
           "textpayload",
           "logentry",
           "logmessage",

@@ -23,14 +23,29 @@ public final class LinePrefix {
                   + " trace mon tue wed thu fri sat sun jan feb mar apr may jun jul aug sep oct nov"
                   + " dec utc gmt cet cest est edt cst cdt pst pdt mst mdt bst ist jst etcd"
                   + " etcd.service k3s rke2 k0s bash sh docker dockerd podman timequality pod pods"
-                  + " kube-system openshift-etcd default am pm message etcdserver etcdmain")
+                  + " kube-system openshift-etcd default am pm message etcdserver etcdmain"
+                  + " etcd.log syslog messages var log logs")
               .split(" "));
 
   /** The program before its process ID, where it is etcd under another name. */
   private static final Pattern PROGRAM =
       Pattern.compile("(?:.*[-._])?etcd2?(?:-member|-wrapper)?\\[\\d+]:?");
 
+  /** syslog's facility and level. */
+  private static final Pattern PRIORITY =
+      Pattern.compile("<?(?:daemon|user|local\\d)\\.[a-z]+>?:?");
+
+  /**
+   * A number behind a name: of the process, or of the line. The end of an IPv6 address is neither.
+   */
+  private static final Pattern NUMBERED = Pattern.compile("\\[\\d+]:?$|(?<=^[^:]{1,200}):\\d+:$");
+
+  private static final Pattern LOG_FILE = Pattern.compile("\\.log|syslog|messages");
+
   private static final String AROUND = "[](){}<>|*#-=\"',;:";
+
+  /** An IPv6 address has so many, or two in a row. */
+  private static final int IPV6_COLONS = 7;
 
   private byte[] words = new byte[256];
   private int length;
@@ -58,8 +73,11 @@ public final class LinePrefix {
       return;
     }
     length = 0;
-    int word = from;
-    for (int i = from; i <= at; i++) {
+    int word = behindFile(bytes, from, at);
+    if (word > from) {
+      keep(bytes, from, word - 1);
+    }
+    for (int i = word; i <= at; i++) {
       if (i == at || bytes[i] == ' ' || bytes[i] == '\t') {
         if (i > word && !isNumber(bytes, word, i)) {
           keep(bytes, word, i);
@@ -73,6 +91,18 @@ public final class LinePrefix {
     }
   }
 
+  /** Index behind the name of a file and its colon, as grep writes them; else the beginning. */
+  private static int behindFile(byte[] bytes, int from, int to) {
+    boolean file = false;
+    for (int i = from; i < to && bytes[i] != ' ' && bytes[i] != '{'; i++) {
+      if (bytes[i] == ':') {
+        return file ? i + 1 : from;
+      }
+      file |= bytes[i] > '9' && i > from && (bytes[i - 1] == '/' || bytes[i - 1] == '.');
+    }
+    return from;
+  }
+
   private void keep(byte[] bytes, int from, int to) {
     if (length + to - from + 1 > words.length) {
       words = Arrays.copyOf(words, 2 * (length + to - from + 1));
@@ -82,21 +112,24 @@ public final class LinePrefix {
     words[length++] = ' ';
   }
 
-  /** Whether it is a date, a time or another number. An IPv4 address may name a member. */
+  /** Whether it is a date, a time or another number. An IP address may name a member. */
   private static boolean isNumber(byte[] bytes, int from, int to) {
     int dots = 0;
     int digits = 0;
+    int colons = 0;
     for (int i = from; i < to; i++) {
       byte one = bytes[i];
       if (one >= '0' && one <= '9') {
         digits++;
       } else if (one == '.') {
         dots++;
+      } else if (one == ':') {
+        colons += i > from && bytes[i - 1] == ':' ? IPV6_COLONS : 1;
       } else if (one > '@' && one != 'T' && one != 'Z' && one != '[' && one != ']' && one != '|') {
         return false;
       }
     }
-    return dots != 3 || digits > 17;
+    return colons < IPV6_COLONS && (dots != 3 || digits > 17);
   }
 
   private static String member(String words) {
@@ -118,10 +151,12 @@ public final class LinePrefix {
   /** The part of a word that may name a member: {@code etcd-m3} of {@code [pod/etcd-m3/etcd]}. */
   private static String name(String word) {
     String name = "";
-    if (PROGRAM.matcher(word).matches()) {
+    if (PROGRAM.matcher(word).matches() || PRIORITY.matcher(word).matches()) {
       return name;
     }
-    for (String part : word.replaceAll("\\[\\d+]:?$|:\\d+:$", "").split("/", -1)) {
+    String path = NUMBERED.matcher(word).replaceFirst("");
+    for (String part :
+        (LOG_FILE.matcher(path).find() ? LogName.of(path).label() : path).split("/", -1)) {
       String bare = stripped(part);
       if (!bare.isEmpty() && !PASSED.contains(bare.toLowerCase(Locale.ROOT))) {
         name = bare;

@@ -22,7 +22,7 @@ public record LogName(String key, String label) {
    */
   private static final Pattern ROTATED =
       Pattern.compile(
-          "(?<=\\.log)\\.\\d{1,4}$|[-._]\\d{8}([-T_.]?\\d{4,6})?$"
+          "(?<=\\.log|syslog|messages)\\.\\d{1,4}$|[-._]\\d{8}([-T_.]?\\d{4,6})?$"
               + "|[-._]\\d{4}-\\d{2}-\\d{2}([-T_]\\d{2}[-:]\\d{2}([-:]\\d{2}([.]\\d+)?)?)?Z?(?=(\\.log)?$)");
 
   /** Kubernetes numbers the logs of a container's lives; collectors record which life it was. */

@@ -47,6 +47,10 @@ public final class WrappedLines {
   /** zap's JSON in a {@link LogfmtLine}. */
   private static final String LOGFMT = " msg=\"{\\\"level\\\"";
 
+  /** What journald or syslog put before a line, and nothing more. */
+  private static final Pattern HEADER =
+      Pattern.compile("[^{]{0,40}\\d\\d:\\d\\d:\\d\\d[^{]{1,120}:");
+
   private static final Pattern QUOTED = Pattern.compile("^(?:> ?)+");
 
   private final Taker taker;
@@ -130,11 +134,13 @@ public final class WrappedLines {
   /** Takes a line as it stands in the file. */
   public void line(String line, long number) throws IOException {
     String part = unquoted(line);
+    // zap's JSON begins with a word so long that a mail program moves it to the next line.
+    boolean behindHeader = part.startsWith("{\"level\"") && HEADER.matcher(whole).matches();
     boolean goesOn =
         !whole.isEmpty()
-            && isPart(part, depth > 0)
+            && (behindHeader || isPart(part, depth > 0))
             && whole.length() + part.length() < LONGEST
-            && (depth > 0 || (whole.indexOf("{") < 0 && full(lastLength)));
+            && (behindHeader || depth > 0 || (whole.indexOf("{") < 0 && full(lastLength)));
     if (goesOn) {
       whole.append(terminal && !lastSpace ? "" : " ");
     } else {

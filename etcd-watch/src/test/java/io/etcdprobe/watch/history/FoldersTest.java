@@ -144,7 +144,7 @@ class FoldersTest {
     assertThat(explanation.members())
         .extracting(MemberCoverage::member)
         .containsExactly("bundle.zip/logs/m1.json", "bundle.zip/logs/m2.log");
-    assertThat(explanation.sources()).allMatch(source -> source.problem() == null);
+    assertThat(explanation.sources()).hasSize(2).allMatch(source -> source.problem() == null);
   }
 
   @Test

@@ -63,7 +63,7 @@ class MembersInOneLogTest {
         .allSatisfy(
             incident ->
                 assertThat(incident.culprit().orElseThrow().member())
-                    .containsAnyOf("m3", "10.0.0.3"));
+                    .containsAnyOf("m3", "10.0.0.3", "2001:470::3"));
   }
 
   /** What tools put before each line. */
@@ -76,6 +76,19 @@ class MembersInOneLogTest {
     COMPOSE((member, line) -> member + "  | " + line),
     TALOSCTL((member, line) -> "10.0.0." + member.charAt(1) + ": " + line),
     GREP((member, line) -> "logs/" + member + ".log:" + line.length() + ":" + line),
+    TALOSCTL_WITH_IPV6((member, line) -> "2001:470::" + member.charAt(1) + ": " + line),
+    GREP_IN_FOLDERS(
+        (member, line) -> member + "/etcd.log" + (line.contains("warn") ? ".1:" : ":") + line),
+    GREP_IN_PODS(
+        (member, line) ->
+            "/var/log/pods/kube-system_etcd-%s_%s/etcd/0.log:2026-12-18T19:32:31.%dZ stderr F %s"
+                .formatted(member, "0f".repeat(16), line.length(), line)),
+    SYSLOG_WITH_PRIORITY(
+        (member, line) ->
+            "Dec 18 19:32:31 %s daemon.%s etcd[812]: %s"
+                .formatted(member, line.contains("warn") ? "warn" : "info", line)),
+    JOURNALCTL_IN_A_MAIL(
+        (member, line) -> "Dec 18 19:32:31 " + member + " etcd[812]:\n" + line.replace(" ", "\n")),
     JOURNALCTL(
         (member, line) -> "Dec 18 19:32:31 " + member + " etcd[" + line.length() + "]: " + line),
     JOURNALCTL_WITH_UNIT(
@@ -137,7 +150,15 @@ class MembersInOneLogTest {
         "%s:",
         "--- %s ---",
         "root@%s:~# journalctl -u etcd --no-pager",
-        "$ kubectl logs -n kube-system etcd-%s"
+        "$ kubectl logs -n kube-system etcd-%s",
+        "$ oc logs -n openshift-etcd etcd-%s -c etcd | grep warn",
+        "root@m1:~# k -n etcd logs -p etcd-%s",
+        "root@m1:~# ssh -i key core@%s journalctl -u etcd",
+        "root@m1:~# cat %s.log",
+        "root@%s:~# docker logs etcd",
+        "%s | CHANGED | rc=0 >>",
+        "<details><summary>etcd-%s</summary>",
+        "etcd-%s"
       })
   void shouldGiveTheLinesBelowAHeadingToItsMember(String heading) {
     StringBuilder all = new StringBuilder();
@@ -149,6 +170,24 @@ class MembersInOneLogTest {
                 .append("\n\n"));
 
     assertBelongsToTheThird(explained(all.toString()));
+  }
+
+  /** Lines after {@code grep warn} have no identifier that would correct the heading. */
+  @ParameterizedTest
+  @ValueSource(strings = {"### the third one", "Leader:", "$ kubectl logs -l component=etcd"})
+  void shouldEndAMembersPartAtAHeadingWithoutAName(String heading) {
+    String log =
+        """
+        ### Node 2
+        {"level":"warn","ts":"2026-12-01T06:30:01.1Z","caller":"etcdserver/v3_server.go:1","msg":"waiting for ReadIndex response took too long, retrying"}
+        %s
+        {"level":"warn","ts":"2026-12-01T06:30:03.1Z","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"3.5s"}
+        """;
+
+    assertThat(Answer.of(log.formatted(heading)))
+        .isEqualTo("EXPLAINED\nthe member below line 3: disk-stall");
+    assertThat(Answer.of(log.formatted("some lines later:")))
+        .isEqualTo("EXPLAINED\nNode 2: disk-stall");
   }
 
   @Test

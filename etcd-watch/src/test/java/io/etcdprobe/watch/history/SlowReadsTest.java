@@ -55,6 +55,25 @@ class SlowReadsTest {
     return log.toString();
   }
 
+  @Test
+  void shouldNameTheKeysOfAnIncidentAtTheEndOfAVeryLongLog() {
+    String usual =
+        ZAP.formatted(0, 0, "120ms", "key:\\\"/registry/health\\\" ", 0, 6).replace("T06:", "T05:");
+    String late = log(ZAP, "\\\"", 31_000_000);
+
+    assertThat(
+            overload(explained(usual.repeat(LogStream.REQUESTS_WITH_KEYS + 1) + late)).toString())
+        .contains("67 lists of pods/*");
+    assertThat(
+            overload(
+                    explained(
+                        usual.repeat(LogStream.REQUESTS_WITH_KEYS + 1)
+                            + late.replaceAll("10[1-6].ms", "900ms")))
+                .toString())
+        .as("also of those below a second")
+        .contains("67 lists of pods/*");
+  }
+
   private static List<String> overload(Explanation explanation) {
     return explanation.incidents().stream()
         .flatMap(incident -> incident.suspects().stream())

@@ -103,6 +103,8 @@ class StoreFormatsTest {
                 ",",
                 "],\"meta\":{\"status\":\"done\"}}")),
     DATADOG_CSV(lines -> all(lines, "Date,Host,Service,Message\n", "<T>,<M>,etcd,<C>", "\n", "\n")),
+    DATADOG_CSV_WITH_CONTENT(
+        lines -> all(lines, "Date,Host,Service,Content\n", "<T>,<M>,etcd,<C>", "\n", "\n")),
     OPENSEARCH(
         lines ->
             all(

@@ -157,8 +157,9 @@ public final class ExplainText {
       return "log";
     }
     return (member.log() == null ? "" : "log, ")
-        + "metrics each "
-        + LatencyText.of(member.metrics().stepNanos());
+        + (member.metrics().time().nanos() == 0
+            ? "metrics, read once"
+            : "metrics each " + LatencyText.of(member.metrics().stepNanos()));
   }
 
   private void totals() {

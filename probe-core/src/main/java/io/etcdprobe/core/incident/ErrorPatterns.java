@@ -16,6 +16,8 @@ final class ErrorPatterns {
   /** The first that fits holds. */
   private static final List<Rule> RULES =
       List.of(
+          // The OOM killer sends it, and so do people.
+          rule(Cause.MEMBER_DOWN, "status=9/KILL"),
           rule(Cause.DISK_FULL, "no space left on device|disk quota exceeded"),
           rule(
               Cause.DISK_ERROR,

@@ -45,6 +45,8 @@ public enum EventType implements Keyed {
   LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} change{s} of the leader"),
   /** It knew no leader when it was scraped. */
   NO_LEADER(Weight.LEADERSHIP, "knew no leader when it was scraped{times}"),
+  /** It dropped a request or failed a health check, as it knew no leader. */
+  REQUEST_WITHOUT_LEADER(Weight.ANCHOR, "had no leader for {n} request{s}"),
   /** A connection to or from a peer ended. */
   STREAM_LOST(Weight.ANCHOR, "lost {n} connection{s} with{peer}"),
   /** A peer closed the connection: its process ended, or was ended. */
@@ -65,6 +67,8 @@ public enum EventType implements Keyed {
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
   /** It was removed from the cluster; with a peer: that one was, and still sends messages. */
   REMOVED(Weight.ANCHOR, "refused{peer}, which was removed from the cluster{times}"),
+  /** It went on refusing a peer: the two have different lists of the members. */
+  UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has another list of the members{times}"),
   /** A member was added to the cluster. */
   MEMBER_ADDED(Weight.HINT, "learned that{peer} was added to the cluster"),
   /** It dropped messages to a peer, since they piled up. */
@@ -188,6 +192,8 @@ public enum EventType implements Keyed {
         || this == SLOW_COMMIT
         || this == SLOW_READ_INDEX
         || this == LATE_HEARTBEAT
+        || this == REQUEST_WITHOUT_LEADER
+        || this == UNKNOWN_PEER
         || this == WARNED_OF;
   }
 }

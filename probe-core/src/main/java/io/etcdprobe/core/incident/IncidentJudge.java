@@ -2,6 +2,7 @@ package io.etcdprobe.core.incident;
 
 import io.etcdprobe.core.incident.Incident.Impact;
 import io.etcdprobe.core.incident.IncidentEvents.Surroundings;
+import io.etcdprobe.core.source.LineOrder;
 import io.etcdprobe.core.source.TimeRange;
 import io.etcdprobe.core.source.UnreadMember;
 import io.etcdprobe.core.timing.ElectionTiming;
@@ -247,6 +248,7 @@ public final class IncidentJudge {
     long first =
         members.stream()
             .mapToLong(member -> member.time().fromNanos())
+            .filter(from -> !LineOrder.is(from))
             .min()
             .orElse(Long.MAX_VALUE);
     for (TimeRange span : spans(starts, List.of(), BIRTH_NANOS)) {
@@ -259,7 +261,16 @@ public final class IncidentJudge {
               .map(Event::member)
               .distinct()
               .count();
-      if (started * 2 > members.size()) {
+      // Sources of another time cannot show whether its member started then.
+      long covered =
+          members.stream()
+              .filter(
+                  member ->
+                      member
+                          .time()
+                          .overlaps(span.fromNanos() - BIRTH_NANOS, span.toNanos() + BIRTH_NANOS))
+              .count();
+      if (started * 2 > covered) {
         long elected =
             timeline.within(span.toNanos(), span.toNanos() + BIRTH_NANOS).stream()
                 .filter(event -> event.type() == EventType.LEADER_FOUND)

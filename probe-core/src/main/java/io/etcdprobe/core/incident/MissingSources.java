@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -106,7 +107,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
 
   /** The leader for which others waited, and members that were missed or stood for election. */
   private Set<String> concerned(List<Event> course, String leader) {
-    Set<String> concerned = new LinkedHashSet<>();
+    SequencedSet<String> concerned = new LinkedHashSet<>();
     // Only a leader sends heartbeats.
     boolean leaderRead = course.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
     for (Event event : course) {
@@ -115,10 +116,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           if (leader.isEmpty() && members.size() == 1 && !leaderRead) {
             concerned.add(THE_LEADER);
           } else if (event.type() == EventType.SLOW_READ_INDEX && !event.member().equals(leader)) {
-            concerned.add(leader);
+            concerned.addFirst(leader);
           }
         }
-        case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED -> concerned.add(event.peer());
+        case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_INACTIVE, UNKNOWN_PEER ->
+            concerned.add(event.peer());
         default -> {
           // is about nobody else
         }

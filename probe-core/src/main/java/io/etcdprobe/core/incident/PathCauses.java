@@ -55,9 +55,13 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
             incident.whileItRan(member, incident.of(member, LOST)),
             event ->
                 !incident.ended(event.peer())
-                    // A peer that closes a connection is reached.
+                    // A peer that closes or refuses a connection is reached.
                     && incident
-                        .about(event.peer(), EventType.REMOVED, EventType.CONNECTION_CLOSED)
+                        .about(
+                            event.peer(),
+                            EventType.REMOVED,
+                            EventType.CONNECTION_CLOSED,
+                            EventType.REFUSED)
                         .isEmpty());
     Set<String> by = lostBy.stream().map(Event::member).collect(Collectors.toSet());
     Set<String> lost = loses.stream().map(Event::peer).collect(Collectors.toSet());
@@ -125,7 +129,14 @@ record PathCauses(IncidentEvidence incident, Taker taker) {
         keptPeers ? WEAK : lossy && IncidentEvidence.count(inactive) < 2 ? MEDIUM : STRONG,
         inactive);
     List<Event> leaderless = incident.of(member, EventType.NO_LEADER);
-    boolean onlyIt = leaderless.size() == incident.course(EventType.NO_LEADER).size();
+    // The last one of three has no leader either.
+    boolean onlyIt =
+        leaderless.size() == incident.course(EventType.NO_LEADER).size()
+            && incident.members().stream()
+                .anyMatch(
+                    other ->
+                        !other.equals(member)
+                            && (incident.measured(other) || incident.logs(other)));
     taker.add(member, Cause.NETWORK_PARTITION, onlyIt ? STRONG : 0, leaderless);
   }
 }

@@ -6,8 +6,10 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.source.TimeRange;
 import io.etcdprobe.core.timing.ElectionTiming;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +85,7 @@ public final class ScrapeEvents {
   private final long stepNanos;
   private final double heartbeatSeconds;
   private final Others others;
+  private final Set<String> onceActive = new HashSet<>();
   private @Nullable MetricsReading before;
   private TimeRange time = new TimeRange(0, 0);
 
@@ -151,6 +154,9 @@ public final class ScrapeEvents {
       long at = time.toNanos();
       add(EventType.NO_LEADER, new TimeRange(at, at), EtcdMetric.HAS_LEADER);
     }
+    now.byLabel(EtcdMetric.ACTIVE_PEERS).entrySet().stream()
+        .filter(peer -> peer.getValue() > 0)
+        .forEach(peer -> onceActive.add(peer.getKey()));
     double quota = now.value(EtcdMetric.QUOTA);
     if (quota > 0 && now.value(EtcdMetric.DB_SIZE) >= quota) {
       add(EventType.QUOTA_REACHED, time, EtcdMetric.DB_SIZE);
@@ -178,6 +184,7 @@ public final class ScrapeEvents {
               counted(EventType.PEER_INACTIVE, peer, change < 0 ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
               counted(EventType.PEER_ACTIVE, peer, change > 0 ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
             });
+    outSinceFirstScrape(earlier, now);
     Buckets defragged = now.histogramGrowth(EtcdMetric.DEFRAG, earlier);
     if (defragged != null && defragged.count() > 0) {
       double seconds = defragged.sum() / defragged.count();
@@ -189,6 +196,26 @@ public final class ScrapeEvents {
           seconds,
           seconds,
           EtcdMetric.DEFRAG);
+    }
+  }
+
+  /**
+   * Peers that were active in no scrape. The gauge has 0 for a removed peer too, and no series for
+   * one that was never reached. But only to a member does etcd go on sending messages and probes.
+   */
+  private void outSinceFirstScrape(MetricsReading earlier, MetricsReading now) {
+    if (now.byLabel(EtcdMetric.ACTIVE_PEERS).isEmpty()) {
+      return;
+    }
+    Map<String, Double> failures = now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier);
+    Set<String> peers = new TreeSet<>(failures.keySet());
+    peers.addAll(now.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).keySet());
+    peers.removeAll(onceActive);
+    for (String peer : peers) {
+      Buckets probes = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
+      if (failures.getOrDefault(peer, 0.0) > 0 || (probes != null && probes.count() > 0)) {
+        counted(EventType.PEER_INACTIVE, peer, 1, EtcdMetric.ACTIVE_PEERS);
+      }
     }
   }
 

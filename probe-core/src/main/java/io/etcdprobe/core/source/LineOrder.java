@@ -6,6 +6,9 @@ package io.etcdprobe.core.source;
  */
 public final class LineOrder {
 
+  /** The place of the first line. */
+  public static final long FIRST_NANOS = 1_000_000_000L;
+
   private static final long HOUR_NANOS = 3_600_000_000_000L;
 
   private LineOrder() {}
