@@ -47,6 +47,18 @@ class IopingTest {
         .containsPattern("\"histogram\": \\[\\[\\d+, \\d+\\]");
   }
 
+  /** A file of sysfs has the size of a page, and ends behind its text. */
+  @Test
+  void shouldNotCountARequestThatReadNothing() {
+    IopingPair.Said said =
+        IopingPair.ours(
+            List.of(
+                "-C -c 3 -i 0 -s 512 -o 2048 -B /sys/devices/system/cpu/online".split(" ", -1)));
+
+    assertThat(said.out()).startsWith("0 0 0 0 0 0 0 0 0 ");
+    assertThat(said.err()).contains("request returned less than expected: 0");
+  }
+
   @Test
   void shouldDrawTheDistribution() {
     assertThat(ours("-c 40 -i 0 -q --histogram").out())

@@ -49,6 +49,7 @@ class PreflightUsageTest {
         "run --members a,http://b:2380|'http:' begins a URL; give names or addresses only",
         "run --members a,b:2380|'b:2380' has a port; give ports once for all members, with --ports",
         "run --members a,b --ports 0|--ports: 0 is no port",
+        "run --members a,b --ports 65536|--ports: 65536 is no port",
         "run --members a,b --ports ,|--ports: give at least one port",
         "run --members a,b --ports x|Invalid value for option '--ports'",
         "run --members a,b --duration 10ms|--duration: give 3s to 30m",
