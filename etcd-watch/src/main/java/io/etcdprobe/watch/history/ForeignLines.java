@@ -6,6 +6,7 @@ import io.etcdprobe.core.source.LineOrder;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,7 @@ final class ForeignLines {
   private static final SearchText KILLED = SearchText.of("ill");
   private static final SearchText KILL_PROCESS = SearchText.of("Kill process ");
   private static final SearchText KILLED_PROCESS = SearchText.of("Killed process ");
-  private static final SearchText SERVICE = SearchText.of("etcd.service: ");
+  private static final SearchText SERVICE = SearchText.of(" etcd.service: ");
   private static final SearchText KILLER = SearchText.of("OOM killer");
   private static final SearchText RESULT = SearchText.of("Failed with result 'oom-kill'");
   private static final SearchText SIGKILL = SearchText.of("code=killed, status=9/KILL");
@@ -48,6 +49,11 @@ final class ForeignLines {
   /** Whatever stands before the message is shorter. */
   private static final int PREFIX_BYTES = 100;
 
+  /** Zones differ by quarters of an hour, and by 26 hours at most. */
+  private static final long QUARTER_NANOS = 900_000_000_000L;
+
+  private static final int MOST_QUARTERS = 104;
+
   private static final int YEAR_BYTES = 5;
 
   /** As much of a container's identifier as {@code crictl ps} shows. */
@@ -66,17 +72,9 @@ final class ForeignLines {
    */
   private record Killed(LogStream stream, long at, long number, String container) {}
 
-  /** Knows whose lines are being read. */
-  interface Writers {
-
-    /**
-     * The member of a line by what stands before an index, or around the line; empty if unknown.
-     */
-    String of(byte[] line, int from, int at);
-  }
-
   private final ZoneId zone;
-  private final Writers writers;
+  private final LineParts shape;
+  private final UnaryOperator<String> writers;
   private final LogTimestamp stamp;
   private final long fromNanos;
   private final long toNanos;
@@ -85,15 +83,24 @@ final class ForeignLines {
   private @Nullable Killed killed;
 
   private @Nullable ClientLogError client;
+  private boolean untimed;
 
   /**
    * @param stamp reads the times of etcd's lines too, so that each takes a missing year from the
    *     other
+   * @param shape reads prefixes
+   * @param writers gives the member of a line from the one in its prefix, which may be empty
    * @param fromNanos what clients complained of before this time, since the epoch, does not count
    * @param toNanos the same after this time
    */
-  ForeignLines(LogTimestamp stamp, Writers writers, long fromNanos, long toNanos) {
+  ForeignLines(
+      LogTimestamp stamp,
+      LineParts shape,
+      UnaryOperator<String> writers,
+      long fromNanos,
+      long toNanos) {
     this.zone = stamp.zone();
+    this.shape = shape;
     this.writers = writers;
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
@@ -104,6 +111,27 @@ final class ForeignLines {
   void forget() {
     killed = null;
     client = null;
+    untimed = false;
+  }
+
+  /** Whether the file has a kill of etcd without a time. */
+  boolean untimed() {
+    return untimed;
+  }
+
+  /**
+   * By how much the time in the prefix of a line of etcd is ahead, as journald names no zone; 0 if
+   * it has no such time.
+   *
+   * @param nanos etcd's own time in that line, since the epoch
+   */
+  long prefixOffset(int from, long nanos) {
+    long prefix = time(shape.bytes(), from, shape.time());
+    long quarters =
+        prefix == LogTimestamp.NONE || stamp.zoned()
+            ? 0
+            : Math.round((prefix - nanos) / (double) QUARTER_NANOS);
+    return Math.abs(quarters) > MOST_QUARTERS ? 0 : quarters * QUARTER_NANOS;
   }
 
   /** What the first client that had trouble complained of; null if none did. */
@@ -177,16 +205,16 @@ final class ForeignLines {
       return false;
     }
     int panic = type == EventType.DIED ? panic(line, from, to) : -1;
-    String host = panic >= 0 ? writers.of(line, from, panic) : host(line, from, to);
+    String host = panic >= 0 ? shape.member(line, from, panic) : host(line, from, to);
     boolean ofClient = type == EventType.QUOTA_REACHED;
-    LogStream stream =
-        streams.of(host.isEmpty() && !ofClient ? writers.of(line, from, from) : host);
+    LogStream stream = streams.of(ofClient ? host : writers.apply(host));
     // Every Go program ends by a panic. It counts if that program wrote lines of etcd before.
-    if (stream == null || (panic >= 0 && !stream.isMember())) {
+    if (stream == null || (panic >= 0 && !(stream.isMember() && stream.runsAs(shape.program())))) {
       return false;
     }
     // A panic may name any number, such as a page's.
     long at = time(line, from, panic >= 0 ? panic : to);
+    at -= at == LogTimestamp.NONE || stamp.zoned() ? 0 : stream.prefixOffset();
     if (panic >= 0) {
       at = at == LogTimestamp.NONE ? stream.latest() : at;
     } else if (at != LogTimestamp.NONE) {
@@ -195,6 +223,7 @@ final class ForeignLines {
     } else if (type == EventType.OUT_OF_MEMORY && killsProcess(line, from, to)) {
       // dmesg without -T has only the seconds since the kernel's start.
       at = LineOrder.FIRST_NANOS;
+      untimed = true;
       if (!stream.isMember()) {
         stream.known();
         stream.seen(at, true);

@@ -287,6 +287,11 @@ final class LineParts {
     return prefix.member();
   }
 
+  /** The program in the prefix that was read last; empty if there is none. */
+  String program() {
+    return prefix.program();
+  }
+
   byte[] bytes() {
     return bytes;
   }

@@ -96,9 +96,7 @@ public final class LogReader {
     this.words = new LineFields(shape);
     this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
     this.events = new MessageEvents(shape, peers, clients);
-    this.foreign =
-        new ForeignLines(
-            stamp, (line, from, at) -> writer(shape.member(line, from, at)), fromNanos, toNanos);
+    this.foreign = new ForeignLines(stamp, shape, this::writer, fromNanos, toNanos);
     this.raft = new RaftEvents(shape, peers, fromNanos, toNanos);
   }
 
@@ -172,6 +170,9 @@ public final class LogReader {
     }
     if (timeless) {
       return "has no times: when it was, and how long, is unknown";
+    }
+    if (foreign.untimed()) {
+      return "has a kill of etcd without its time: dmesg -T shows when it was";
     }
     return omitted == 0
         ? null
@@ -306,7 +307,7 @@ public final class LogReader {
         return passed(buffer, from, to);
       }
     }
-    event();
+    event(from);
     return true;
   }
 
@@ -334,7 +335,7 @@ public final class LogReader {
     return member.isEmpty() ? heading.member() : member;
   }
 
-  private void event() {
+  private void event(int from) {
     formed++;
     LogStream stream = streams.of(writer(shape.member()));
     long at = shape.nanos(store.time());
@@ -350,6 +351,10 @@ public final class LogReader {
     stream = phrase == null ? streams.withId(stream, raftId) : whose(stream, phrase);
     streams.at(stream, at);
     stream.seen(at, shape.zoned());
+    stream.program(shape.program());
+    if (shape.zoned() && stream.needsPrefixOffset(at)) {
+      stream.prefixOffset(at, foreign.prefixOffset(from, at));
+    }
     long added = stream.added();
     long latest = shape.coarse() ? at + COARSE_NANOS : at;
     if (phrase != null) {

@@ -6,6 +6,7 @@ import io.etcdprobe.core.incident.EventStore;
 import io.etcdprobe.core.incident.EventType;
 import io.etcdprobe.core.incident.SourceSummary;
 import io.etcdprobe.core.keys.SlowRequestGroup;
+import io.etcdprobe.core.source.LineOrder;
 import io.etcdprobe.core.source.TimeRange;
 import io.etcdprobe.core.timing.ElectionTiming;
 import java.time.Duration;
@@ -28,6 +29,8 @@ final class LogStream {
    * A refused peer tries again each 100 ms (rafthttp/stream.go). Members learn of it in seconds.
    */
   private static final long REFUSING_NANOS = 20_000_000_000L;
+
+  private static final long OFFSET_NANOS = 600_000_000_000L;
 
   /** The keys of so many slow requests are always read. They are some 15 MB of log. */
   static final int REQUESTS_WITH_KEYS = 50_000;
@@ -57,6 +60,9 @@ final class LogStream {
   private boolean starting;
   private boolean ownVote;
   private boolean otherVotes;
+  private String program = "";
+  private long prefixOffset;
+  private long prefixOffsetAt;
   private long firstRefusal;
   private long lastRefusal;
   private long added;
@@ -129,6 +135,34 @@ final class LogStream {
   /** Under which key the events of this line stand. */
   String lineKey() {
     return writer;
+  }
+
+  /** Its lines have this program in their prefix; empty for none. */
+  void program(String name) {
+    program = name;
+  }
+
+  /** Whether a line with this program in its prefix, or with none, may be of its process. */
+  boolean runsAs(String name) {
+    return name.isEmpty() || name.equals(program);
+  }
+
+  /** By how much the times in the prefixes are ahead of etcd's own: those of the host's zone. */
+  long prefixOffset() {
+    return prefixOffset;
+  }
+
+  /**
+   * Whether the offset was taken so long before or after a time that summer time may have changed
+   * it.
+   */
+  boolean needsPrefixOffset(long at) {
+    return Math.abs(at - prefixOffsetAt) > OFFSET_NANOS;
+  }
+
+  void prefixOffset(long at, long nanos) {
+    prefixOffsetAt = at;
+    prefixOffset = nanos;
   }
 
   /** The time of its last line, since the epoch. */
@@ -233,7 +267,7 @@ final class LogStream {
 
   void seen(long at, boolean namedZone) {
     lives.line(at);
-    first = Math.min(first, at);
+    first = LineOrder.is(first) && !LineOrder.is(at) ? at : Math.min(first, at);
     last = Math.max(last, at);
     zoned &= namedZone;
     present |= asked(at);

@@ -51,16 +51,23 @@ public final class LinePrefix {
   private int length;
   private byte[] last = new byte[0];
   private String member = "";
+  private String program = "";
 
   /** Begins another source. */
   public void forget() {
     last = new byte[0];
     member = "";
+    program = "";
   }
 
   /** The member that wrote the line that was looked at last; empty if unknown. */
   public String member() {
     return member;
+  }
+
+  /** The program that syslog names in the same line; empty if it names none. */
+  public String program() {
+    return program;
   }
 
   /**
@@ -87,7 +94,10 @@ public final class LinePrefix {
     }
     if (length != last.length || !Arrays.equals(words, 0, length, last, 0, length)) {
       last = Arrays.copyOf(words, length);
-      member = member(new String(words, 0, length, StandardCharsets.UTF_8));
+      String text = new String(words, 0, length, StandardCharsets.UTF_8);
+      member = member(text);
+      int id = text.lastIndexOf('[');
+      program = id < 0 ? "" : text.substring(text.lastIndexOf(' ', id) + 1, id);
     }
   }
 

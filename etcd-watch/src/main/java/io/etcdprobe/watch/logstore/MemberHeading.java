@@ -40,8 +40,8 @@ public final class MemberHeading {
   private static final Pattern OPTION_WITH_VALUE =
       Pattern.compile("-[ilopFJnc]|--(?:namespace|container|selector|context|kubeconfig)");
 
-  private static final Pattern KUBECTL = Pattern.compile("kubectl|oc|k");
-  private static final Pattern ENGINE = Pattern.compile("docker|podman|crictl|nerdctl");
+  private static final Pattern KUBECTL = Pattern.compile("(?:.*[/.])?(?:kubectl|oc)(?:\\.exe)?|k");
+  private static final Pattern ENGINE = Pattern.compile("(?:.*/)?(?:docker|podman|crictl|nerdctl)");
   private static final Pattern PRINTS_FILE = Pattern.compile("z?cat|z?grep|head|tail|less");
 
   /** A file in the working directory with a number in its name, which somebody has collected. */
@@ -59,8 +59,11 @@ public final class MemberHeading {
   /** A name has a digit or ends like a file; "leader" and "before the restart" may be anything. */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?<![\\w.-])((?:[A-Za-z][\\w.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}|[\\w-]+\\.log"
-              + "|(?i:node|member|master|server|host) \\d{1,2}))(?![\\w-])");
+          "(?<![\\w.-])((?:[A-Za-z][\\w.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}|[\\w-]+\\.log))(?![\\w-])");
+
+  /** Stands for a name where a title has none: {@code Node 3}. */
+  private static final Pattern NUMBERED =
+      Pattern.compile("\\b((?i:node|member|master|server|host) \\d{1,2})(?![\\w-]|\\.\\d)");
 
   private String member = "";
 
@@ -125,19 +128,26 @@ public final class MemberHeading {
     } else if (title.matches()) {
       int words = title.group(1) == null ? 2 : 1;
       String before = text.substring(0, title.start(words));
-      List<String> names =
-          NAME.matcher(title.group(words)).results().map(name -> name.group(1)).toList();
+      List<String> names = names(NAME, title.group(words));
+      names = names.isEmpty() ? names(NUMBERED, title.group(words)) : names;
       if (names.size() == 1) {
         member = names.getFirst();
         marks = before;
-      } else if (ROLE.matcher(text).find() || (!before.isEmpty() && before.equals(marks))) {
+      } else if (names.size() > 1
+          || ROLE.matcher(text).find()
+          || (!before.isEmpty() && before.equals(marks))) {
         member = unnamed;
       }
     }
   }
 
+  private static List<String> names(Pattern name, String title) {
+    return name.matcher(title).results().map(found -> found.group(1)).toList();
+  }
+
   /**
-   * The member whose log a command prints; empty if it prints that of a pod without naming it.
+   * The member whose log a command prints; empty if it prints several, or a pod's without naming
+   * it.
    *
    * @param host where it was typed
    */
@@ -161,10 +171,11 @@ public final class MemberHeading {
       return container.or(() -> Optional.of(where));
     }
     boolean prints = words.stream().anyMatch(PRINTS_FILE.asMatchPredicate());
-    return words.stream()
-        .filter(word -> prints && COLLECTED.matcher(word).matches())
-        .findFirst()
-        .or(() -> Optional.of(where));
+    List<String> files =
+        words.stream().filter(word -> prints && COLLECTED.matcher(word).matches()).toList();
+    return files.size() > 1
+        ? Optional.empty()
+        : Optional.of(files.isEmpty() ? where : files.getFirst());
   }
 
   /** The words of a command without its options. */

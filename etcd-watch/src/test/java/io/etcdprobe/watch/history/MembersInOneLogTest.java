@@ -158,7 +158,9 @@ class MembersInOneLogTest {
         "root@%s:~# docker logs etcd",
         "%s | CHANGED | rc=0 >>",
         "<details><summary>etcd-%s</summary>",
-        "etcd-%s"
+        "etcd-%s",
+        "### Node 1 (%s)",
+        "root@m1:~# /var/lib/rancher/rke2/bin/kubectl logs -n kube-system etcd-%s"
       })
   void shouldGiveTheLinesBelowAHeadingToItsMember(String heading) {
     StringBuilder all = new StringBuilder();
@@ -172,9 +174,26 @@ class MembersInOneLogTest {
     assertBelongsToTheThird(explained(all.toString()));
   }
 
+  @Test
+  void shouldNotTakeTheBeginningOfAnAddressForTheNumberOfANode() {
+    StringBuilder all = new StringBuilder();
+    logs.forEach(
+        (member, lines) ->
+            all.append(
+                "### node 10.0.0.%c\n%s\n".formatted(member.charAt(1), String.join("\n", lines))));
+
+    assertBelongsToTheThird(explained(all.toString()));
+  }
+
   /** Lines after {@code grep warn} have no identifier that would correct the heading. */
   @ParameterizedTest
-  @ValueSource(strings = {"### the third one", "Leader:", "$ kubectl logs -l component=etcd"})
+  @ValueSource(
+      strings = {
+        "### the third one",
+        "Leader:",
+        "$ cat m1.log m3.log",
+        "$ kubectl logs -l component=etcd"
+      })
   void shouldEndAMembersPartAtAHeadingWithoutAName(String heading) {
     String log =
         """

@@ -95,8 +95,9 @@ class QuietTest {
           """
           k3s[812]: panic: freepages: failed to get all reachable pages            | EXPLAINED m1: data-damaged
           kubelet[77]: panic: runtime error: index out of range                    | QUIET
+          dockerd[77]: panic: runtime error: index out of range                    | QUIET
           systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL | EXPLAINED m1: member-down
-          systemd[1]: cron.service: Main process exited, code=killed, status=9/KILL | QUIET
+          systemd[1]: backup-etcd.service: Main process exited, code=killed, status=9/KILL | QUIET
           """)
   void shouldSeeTheEndOfItsProcessInTheJournal(String line, String answer) throws IOException {
     String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 07:14:52 m1 k3s[812]: {");
@@ -106,12 +107,38 @@ class QuietTest {
   }
 
   @Test
+  void shouldTakeTheZoneOfTheJournalFromEtcdsOwnTimes() throws IOException {
+    String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 15:14:52 m1 etcd[812]: {");
+    String kill =
+        "Dec 21 15:20:00 m1 systemd[1]: etcd.service: Main process exited, code=killed,"
+            + " status=9/KILL\n";
+
+    assertThat(Answer.explained(journal + kill).incidents().getFirst().time().summary().from())
+        .isEqualTo("2026-12-21T07:20:00Z");
+  }
+
+  @Test
+  void shouldGiveANewMemberTimeToStart() {
+    String well =
+        scrapes(20, "etcd_server_has_leader", _ -> 1)
+            + scrapes(20, "etcd_network_active_peers{Remote=\"a\"}", _ -> 1);
+    String failures = "etcd_network_peer_sent_failures_total{To=\"b\"}";
+
+    assertThat(status(well + scrapes(20, failures, i -> Math.clamp(i - 3, 0, 2))))
+        .isEqualTo(Status.QUIET);
+    assertThat(status(well + scrapes(20, failures, i -> Math.max(i - 3, 0))))
+        .isEqualTo(Status.OPEN);
+  }
+
+  @Test
   void shouldReportAKillInDmesgWithoutTimes() throws IOException {
     String dmesg = "[812345.678901] Out of memory: Killed process 812 (etcd) total-vm:11803400kB\n";
 
     assertThat(explained(Long.MIN_VALUE, healthy(), dmesg).blames())
         .extracting(blame -> blame.cause().key())
         .containsExactly("out-of-memory");
+    assertThat(explained(LATER * 1_000_000_000L, dmesg).sources().getFirst().problem())
+        .contains("dmesg -T");
   }
 
   @Test

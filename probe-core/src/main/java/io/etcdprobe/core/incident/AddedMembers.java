@@ -28,7 +28,13 @@ final class AddedMembers {
     for (Event event : events) {
       boolean heard =
           switch (event.type()) {
-            case MEMBER_ADDED, UNREACHABLE, REFUSED, QUEUE_FULL, SNAPSHOT_FAILED, WARNED_OF ->
+            case MEMBER_ADDED,
+                PEER_OUT,
+                UNREACHABLE,
+                REFUSED,
+                QUEUE_FULL,
+                SNAPSHOT_FAILED,
+                WARNED_OF ->
                 false;
             default -> true;
           };

@@ -53,6 +53,8 @@ public enum EventType implements Keyed {
   CONNECTION_CLOSED(Weight.ANCHOR, "had {n} connection{s} closed by{peer}"),
   /** It considers a peer inactive. */
   PEER_INACTIVE(Weight.ANCHOR, "found{peer} inactive"),
+  /** A peer was active in none of its scrapes so far. They do not show when it was lost. */
+  PEER_OUT(Weight.ANCHOR, "had no connection with{peer} in {n} scrape{s}"),
   /** It considers a peer active again. */
   PEER_ACTIVE(Weight.HINT, "found{peer} active again"),
   /** It could not reach a peer. */

@@ -119,7 +119,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
             concerned.addFirst(leader);
           }
         }
-        case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_INACTIVE, UNKNOWN_PEER ->
+        case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_OUT, UNKNOWN_PEER ->
             concerned.add(event.peer());
         default -> {
           // is about nobody else

@@ -6,6 +6,7 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.source.TimeRange;
 import io.etcdprobe.core.timing.ElectionTiming;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -79,6 +80,9 @@ public final class ScrapeEvents {
   /** So many fdatasyncs over half a heartbeat interval between two scrapes are a slow disk. */
   private static final long SEVERAL = 5;
 
+  /** A member that was added may take this long to start. */
+  private static final long JOINING_NANOS = 120_000_000_000L;
+
   private final EventStore events;
   private final String member;
   private final String source;
@@ -86,6 +90,8 @@ public final class ScrapeEvents {
   private final double heartbeatSeconds;
   private final Others others;
   private final Set<String> onceActive = new HashSet<>();
+  private final Map<String, Long> outSince = new HashMap<>();
+  private long firstNanos;
   private @Nullable MetricsReading before;
   private TimeRange time = new TimeRange(0, 0);
 
@@ -117,6 +123,7 @@ public final class ScrapeEvents {
    */
   public void take(long nanos, MetricsReading reading) {
     MetricsReading earlier = before;
+    firstNanos = earlier == null ? nanos : firstNanos;
     time = new TimeRange(earlier == null ? nanos : time.toNanos(), nanos);
     if (earlier != null && unanswered()) {
       add(EventType.UNANSWERED, new TimeRange(time.fromNanos() + stepNanos, nanos), "up");
@@ -204,7 +211,7 @@ public final class ScrapeEvents {
    * one that was never reached. But only to a member does etcd go on sending messages and probes.
    */
   private void outSinceFirstScrape(MetricsReading earlier, MetricsReading now) {
-    if (now.byLabel(EtcdMetric.ACTIVE_PEERS).isEmpty()) {
+    if (now.byLabel(EtcdMetric.ACTIVE_PEERS).keySet().stream().allMatch(String::isEmpty)) {
       return;
     }
     Map<String, Double> failures = now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier);
@@ -214,7 +221,9 @@ public final class ScrapeEvents {
     for (String peer : peers) {
       Buckets probes = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
       if (failures.getOrDefault(peer, 0.0) > 0 || (probes != null && probes.count() > 0)) {
-        counted(EventType.PEER_INACTIVE, peer, 1, EtcdMetric.ACTIVE_PEERS);
+        long since = outSince.computeIfAbsent(peer, _ -> time.fromNanos());
+        boolean lasts = since == firstNanos || time.toNanos() - since >= JOINING_NANOS;
+        counted(EventType.PEER_OUT, peer, lasts ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
       }
     }
   }
