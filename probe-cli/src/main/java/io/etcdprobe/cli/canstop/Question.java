@@ -32,7 +32,10 @@ record Question(String member, StopPurpose purpose) {
     if (found.size() == 1 && cluster != null) {
       return StopJudge.judge(report.time(), cluster, found.getFirst(), purpose);
     }
-    if (cluster == null || !cluster.complete()) {
+    // raft's status has the identifiers of the members, and only the list has their names.
+    if (cluster == null
+        || !cluster.complete()
+        || cluster.members().stream().allMatch(each -> each.name().equals(each.id()))) {
       return StopAnswer.unknown(
           report.time(),
           member,

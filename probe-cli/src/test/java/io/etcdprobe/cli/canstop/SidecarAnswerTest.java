@@ -32,6 +32,9 @@ class SidecarAnswerTest {
   /** From when on the cluster lists m4 by its name. */
   private long namedAt = Long.MAX_VALUE;
 
+  /** Whether the list of members was read. If not, they have only their identifiers. */
+  private boolean listed = true;
+
   private final List<String> progress = new ArrayList<>();
 
   private final CountDownLatch stop =
@@ -64,10 +67,10 @@ class SidecarAnswerTest {
         new ClusterAvailability(
             true,
             List.of(
-                member("1", "m1"),
-                member("2", "m2"),
-                member("3", "m3"),
-                member("4", named ? "m4" : "http://10.0.0.4:2380")),
+                member("1", listed ? "m1" : "1"),
+                member("2", listed ? "m2" : "2"),
+                member("3", listed ? "m3" : "3"),
+                member("4", named ? "m4" : listed ? "http://10.0.0.4:2380" : "4")),
             true,
             List.of());
     return new SidecarVerdict(
@@ -104,6 +107,14 @@ class SidecarAnswerTest {
     assertThat(seconds).isEqualTo(6);
     assertThat(progress)
         .containsOnly("unknown: m4: a member that has only just joined has no name yet");
+  }
+
+  @Test
+  void shouldNotCallANameWrongBeforeAnyNameIsKnown() throws Exception {
+    listed = false;
+
+    assertThat(StopText.line(ask("m1", Duration.ZERO)))
+        .startsWith("unknown: m1: the cluster's list of members is not available");
   }
 
   @Test
