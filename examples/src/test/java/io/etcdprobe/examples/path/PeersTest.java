@@ -226,7 +226,7 @@ class PeersTest {
             program
                 + " watch --once --for=8s --format=json --endpoints="
                 + client(leader)
-                + " || :");
+                + " 2>/dev/null || :");
     List<String> complaints = new ArrayList<>();
     JsonNode paths = new ObjectMapper().readTree(said).at("/peers/paths");
     if (paths.size() != HOSTS.size() - 1) {

@@ -11,6 +11,7 @@ import io.etcdprobe.cli.UsageTest;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.Priority;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -216,8 +217,11 @@ class FaultsTest {
             directory.toString());
     probe.until("files", this::writing);
     Path filler = directory.resolve("filler");
-    // dd must end with an error, because it fills the file system.
-    // It must be quick too: after a second the run would notice it, and end before a write fails.
+    // After a second the run would notice a full volume, and end before a write fails. To fill
+    // 300 MB may take that long, so the volume shrinks to what is used, and dd takes the last
+    // bytes.
+    FileStore volume = Files.getFileStore(directory);
+    probe.until("it has shrunk", () -> shrink(volume));
     command(
         Priority.raised(List.of("dd", "if=/dev/zero", "of=" + filler, "bs=1M"))
             .toArray(String[]::new));
@@ -337,6 +341,15 @@ class FaultsTest {
     assertThat(command("mount", "-t", "tmpfs", "-o", options, "tmpfs", directory.toString()))
         .isZero();
     mounted = true;
+  }
+
+  private boolean shrink(FileStore volume) {
+    try {
+      long size = volume.getTotalSpace() - volume.getUnallocatedSpace() + 4096;
+      return command("mount", "-o", "remount,size=" + size, directory.toString()) == 0;
+    } catch (IOException | InterruptedException failed) {
+      throw new AssertionError(failed);
+    }
   }
 
   private static boolean root() {
