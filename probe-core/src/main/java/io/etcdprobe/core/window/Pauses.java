@@ -130,13 +130,14 @@ public final class Pauses {
    * first. So its wait counts for at most twice the wait of requests that need neither.
    */
   private static long from(Request late, List<Request> waiting) {
-    long any = late.startNanos();
-    long direct = late.startNanos();
+    long any = 0;
+    long direct = 0;
     for (Request request : waiting) {
-      any = Math.min(any, request.startNanos());
-      direct = request.direct() ? Math.min(direct, request.startNanos()) : direct;
+      long waited = late.endNanos() - request.startNanos();
+      any = Math.max(any, waited);
+      direct = request.direct() ? Math.max(direct, waited) : direct;
     }
-    return Math.max(any, late.endNanos() - 2 * (late.endNanos() - direct));
+    return late.endNanos() - Math.min(any, 2 * direct);
   }
 
   private boolean answeredAfter(int index) {
