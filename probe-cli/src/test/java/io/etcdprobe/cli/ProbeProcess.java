@@ -24,6 +24,15 @@ public final class ProbeProcess {
 
   private static final long PATIENCE_NANOS = 60_000_000_000L;
 
+  static {
+    // A test that fails does not end its sidecar.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () ->
+                    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+  }
+
   /** The result of the process. */
   public record Result(int status, String out, String err) {
     /**

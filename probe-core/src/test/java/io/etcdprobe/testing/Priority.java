@@ -1,5 +1,6 @@
 package io.etcdprobe.testing;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,20 @@ public final class Priority {
       Boolean.getBoolean("test.priority") && "root".equals(System.getProperty("user.name"));
 
   private Priority() {}
+
+  /**
+   * Gives this process the higher priority, or takes it back. A watch in a test's own process would
+   * else get no processor beside the members of all tests.
+   */
+  public static void own(boolean high) throws IOException, InterruptedException {
+    if (RAISED) {
+      String threads = "$(ls /proc/" + ProcessHandle.current().pid() + "/task)";
+      new ProcessBuilder(
+              "sh", "-c", "renice " + (high ? -10 : 0) + " " + threads + " >/dev/null 2>&1")
+          .start()
+          .waitFor();
+    }
+  }
 
   /** The same command with a higher priority, if that is allowed. It keeps its process id. */
   public static List<String> raised(List<String> command) {

@@ -33,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Plays faults on the paths between real members in network namespaces, and looks whether the
  * sidecar beside the leader names each one and blames nothing else.
+ *
+ * <p>On a busy machine it may need its second try: a member then lacks processor time, or its
+ * kernel sends segments again, and the sidecar reports that before the fault.
  */
 @FullTier("real members in network namespaces, a minute a play")
 class PeersTest {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.availability.StopVerdict;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Priority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +73,16 @@ class StopTruthTest {
     public String toString() {
       return "%-28s writes %-5s %s".formatted(state, writes, StopText.line(answer));
     }
+  }
+
+  @BeforeAll
+  static void raisePriority() throws Exception {
+    Priority.own(true);
+  }
+
+  @AfterAll
+  static void lowerPriority() throws Exception {
+    Priority.own(false);
   }
 
   @Test

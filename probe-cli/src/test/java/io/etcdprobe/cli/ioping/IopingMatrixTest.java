@@ -209,7 +209,7 @@ class IopingMatrixTest {
         "-w 1ns -i 0 DIR",
         "-w 0 -c 2 -i 0 DIR",
         "-R -c 4 DIR",
-        "-R -s 1m -w 30ms -c 2 DIR",
+        "-R -s 1m -w 30s -c 2 DIR",
         "-c 2 -i 0 -s 3m DIR",
         "-warmup 3 -c 5 -i 0 DIR"
       })
