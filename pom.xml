@@ -528,6 +528,8 @@
                 </goals>
                 <configuration>
                   <groups>full</groups>
+                  <!-- A class may have tests in both tiers, and one report would replace the other. -->
+                  <reportNameSuffix>full</reportNameSuffix>
                   <forkCount>${test.forks.full}</forkCount>
                   <runOrder>${test.order.full}</runOrder>
                 </configuration>
