@@ -3,8 +3,12 @@ package io.etcdprobe.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Ports for servers that are started later, perhaps more than once. They lie below those that the
  * kernel gives to connections; otherwise a connection could take a port while its server is down.
+ * For the same reason no port is given to two processes, or twice to one.
  */
 public final class FreePorts {
 
@@ -20,7 +25,23 @@ public final class FreePorts {
   private static final int LEAST = 10_000;
   private static final int ATTEMPTS = 1000;
 
+  /** An empty file. A process locks the byte at the number of each of its ports, until it ends. */
+  private static final FileChannel RESERVED = reserved();
+
   private FreePorts() {}
+
+  private static FileChannel reserved() {
+    Path file =
+        Path.of(
+            System.getProperty("java.io.tmpdir"),
+            "etcd-probe-ports-" + System.getProperty("user.name"));
+    try {
+      return FileChannel.open(
+          file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
 
   /** A port that nobody listens on now. */
   public static int one() {
@@ -33,8 +54,11 @@ public final class FreePorts {
       }
       for (int i = 0; i < ATTEMPTS; i++) {
         try {
-          return bindable(ThreadLocalRandom.current().nextInt(LEAST, end));
-        } catch (IOException taken) {
+          int port = ThreadLocalRandom.current().nextInt(LEAST, end);
+          if (RESERVED.tryLock(port, 1, false) != null) {
+            return bindable(port);
+          }
+        } catch (IOException | OverlappingFileLockException taken) {
           // Try the next one.
         }
       }

@@ -30,6 +30,7 @@ final class LogStream {
    */
   private static final long REFUSING_NANOS = 20_000_000_000L;
 
+  /** The offset of the times in prefixes is taken again after so long. */
   private static final long OFFSET_NANOS = 600_000_000_000L;
 
   /** The keys of so many slow requests are always read. They are some 15 MB of log. */

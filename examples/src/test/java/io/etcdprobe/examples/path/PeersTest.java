@@ -229,8 +229,12 @@ class PeersTest {
             program
                 + " watch --once --for=8s --format=json --endpoints="
                 + client(leader)
-                + " 2>/dev/null || :");
+                + " || :");
     List<String> complaints = new ArrayList<>();
+    if (!said.startsWith("{")) {
+      complaints.add("the watch gave no report: " + said);
+      return complaints;
+    }
     JsonNode paths = new ObjectMapper().readTree(said).at("/peers/paths");
     if (paths.size() != HOSTS.size() - 1) {
       complaints.add("the watch shows other paths than expected: " + said);

@@ -24,6 +24,10 @@ class PauseWatchTest {
   @Test
   void shouldCountCollectionsAndNoteThem() {
     try (PauseWatch watch = PauseWatch.start()) {
+      // The JVM's first notice of a collection loads classes, and may come too late on a busy
+      // machine.
+      System.gc();
+      passes(300_000_000);
       long before = watch.collections();
       watch.mark();
       long start = System.nanoTime();
