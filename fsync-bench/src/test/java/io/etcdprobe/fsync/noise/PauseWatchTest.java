@@ -26,8 +26,13 @@ class PauseWatchTest {
     try (PauseWatch watch = PauseWatch.start()) {
       // The JVM's first notice of a collection loads classes, and may come too late on a busy
       // machine.
+      long first = System.nanoTime();
       System.gc();
-      passes(300_000_000);
+      long firstEnd = System.nanoTime();
+      while (watch.originOf(first, firstEnd) != StallOrigin.PROBE
+          && System.nanoTime() - firstEnd < 5_000_000_000L) {
+        passes(10_000_000);
+      }
       long before = watch.collections();
       watch.mark();
       long start = System.nanoTime();
