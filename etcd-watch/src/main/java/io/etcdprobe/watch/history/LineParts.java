@@ -287,7 +287,7 @@ final class LineParts {
     return prefix.member();
   }
 
-  /** The program in the prefix that was read last; empty if there is none. */
+  /** The program that the last prefix names; empty without one. */
   String program() {
     return prefix.program();
   }

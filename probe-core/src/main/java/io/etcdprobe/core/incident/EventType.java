@@ -54,7 +54,7 @@ public enum EventType implements Keyed {
   /** It considers a peer inactive. */
   PEER_INACTIVE(Weight.ANCHOR, "found{peer} inactive"),
   /** A peer was active in none of its scrapes so far. They do not show when it was lost. */
-  PEER_OUT(Weight.ANCHOR, "had no connection with{peer} in {n} scrape{s}"),
+  PEER_OUT(Weight.ANCHOR, "had no connection with{peer}{times}"),
   /** It considers a peer active again. */
   PEER_ACTIVE(Weight.HINT, "found{peer} active again"),
   /** It could not reach a peer. */
