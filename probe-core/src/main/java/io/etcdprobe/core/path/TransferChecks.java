@@ -128,16 +128,19 @@ final class TransferChecks {
     double least = Math.min(up.bytesPerSecond(), down.bytesPerSecond());
     Status status =
         least < limits.bandwidth().hard() ? FAIL : least < limits.bandwidth().soft() ? WARN : PASS;
+    String rates = rate(up) + " there, " + rate(down) + " back";
+    // A busy host may not keep up with a fast link. That does not explain a very low rate.
+    if (status == WARN && path.hostsWereBusy()) {
+      return PathCheck.of(
+          Name.BANDWIDTH,
+          INCONCLUSIVE,
+          rates + ", but a host was short of processor time",
+          PathCheck.FREE_PROCESSORS);
+    }
     return PathCheck.of(
         Name.BANDWIDTH,
         status,
-        rate(up)
-            + " there, "
-            + rate(down)
-            + " back; "
-            + snapshot(2, least)
-            + ", "
-            + snapshot(8, least),
+        rates + "; " + snapshot(2, least) + ", " + snapshot(8, least),
         status == PASS
             ? ""
             : "a member that joins or falls behind loads the link for so long; keep the database"

@@ -276,6 +276,18 @@ class PathJudgeTest {
   }
 
   @Test
+  void shouldNotBlameTheLinkForTheRateOfABusyHost() {
+    Traces.Builder path = Traces.path();
+    path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, MILLI, MILLI / 10);
+    path.bulk = new Transfer(130_000_000, 2_000_000_000, true, true);
+
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.BANDWIDTH).reason()).contains("65 MB/s there", "processor time");
+    path.bulk = new Transfer(10_000_000, 2_000_000_000, true, true);
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
   void shouldInventNoRoundTripWhereTheConnectionBroke() {
     Traces.Builder path = Traces.path();
     path.udp = UdpTrace.NONE;
