@@ -35,14 +35,16 @@
     <format.mode>--check</format.mode>
     <format.skip>false</format.skip>
 
-    <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dtest.priority=true</test.jvm>
+    <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dtest.priority=true</test.jvm>
+    <!-- Short tests never earn back what the second JIT costs. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.classes.log/>
-    <!-- In the second tier a module ends when its last class does, so the long ones are not to come last. -->
-    <test.order.full>alphabetical</test.order.full>
-    <!-- It waits more than the first tier does, so more of it can run at a time. -->
-    <test.forks.full>3</test.forks.full>
-    <!-- "none" where the second tier is a module of its own. -->
-    <test.phase.full>test</test.phase.full>
+    <!-- Test processes at a time. Most tests wait, for members, servers, disks and commands. -->
+    <test.forks>2</test.forks>
+    <!-- A module ends when its last class does, so the long ones are not to come last. -->
+    <test.order>alphabetical</test.order>
+    <!-- "none" where the tests of a module run apart from it. -->
+    <test.phase>test</test.phase>
 
     <!-- Libraries -->
     <aircompressor.version>2.0.3</aircompressor.version>
@@ -361,8 +363,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Most tests wait, for members, servers, disks and commands: two at a time. Three are too many beside other work. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
+            <runOrder>${test.order}</runOrder>
             <argLine>${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- What a developer set for etcdctl is not for the clusters of the tests. -->
@@ -377,8 +379,12 @@
           </configuration>
           <executions>
             <execution>
-              <!-- The first tier. Each class that it loads is noted where test.classes.log says, for FirstTierTest. -->
+              <!-- The first tier. Each class that it loads is noted where test.classes.log says, for build/untested-classes. -->
               <id>default-test</id>
+              <phase>${test.phase}</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
               <configuration>
                 <excludedGroups>full</excludedGroups>
                 <argLine>${test.jvm} ${test.classes.log}</argLine>
@@ -500,6 +506,36 @@
 
   <profiles>
     <profile>
+      <!--
+        -Dapart: the tests of a module run as a module of their own, its tests.xml. Maven would else compile no module
+        before the tests of those below it have ended.
+      -->
+      <id>apart</id>
+      <activation>
+        <property>
+          <name>apart</name>
+        </property>
+      </activation>
+      <properties>
+        <test.phase>none</test.phase>
+      </properties>
+      <modules>
+        <module>probe-core/tests.xml</module>
+        <module>fsync-bench/tests.xml</module>
+        <module>etcd-watch/tests.xml</module>
+        <module>exporters/tests.xml</module>
+        <module>probe-cli/tests.xml</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- -Dfull: the second tier of tests too, which FullTier marks. -->
       <id>full</id>
       <activation>
@@ -507,13 +543,6 @@
           <name>full</name>
         </property>
       </activation>
-      <modules>
-        <!-- No module waits for another one's second tier, so it is a module of its own and runs beside the next. -->
-        <module>fsync-bench/full-tier.xml</module>
-        <module>etcd-watch/full-tier.xml</module>
-        <module>exporters/full-tier.xml</module>
-        <module>probe-cli/full-tier.xml</module>
-      </modules>
       <build>
         <plugins>
           <plugin>
@@ -522,7 +551,7 @@
             <executions>
               <execution>
                 <id>full-tier</id>
-                <phase>${test.phase.full}</phase>
+                <phase>${test.phase}</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>
@@ -530,8 +559,6 @@
                   <groups>full</groups>
                   <!-- A class may have tests in both tiers, and one report would replace the other. -->
                   <reportNameSuffix>full</reportNameSuffix>
-                  <forkCount>${test.forks.full}</forkCount>
-                  <runOrder>${test.order.full}</runOrder>
                 </configuration>
               </execution>
             </executions>

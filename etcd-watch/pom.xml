@@ -12,11 +12,6 @@
   <name>etcd-watch</name>
   <description>Samplers of etcd members and the watch loop.</description>
 
-  <properties>
-    <!-- The second tier is in full-tier.xml. -->
-    <test.phase.full>none</test.phase.full>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.etcdprobe</groupId>

@@ -14,7 +14,10 @@
 
   <properties>
     <!-- The network paths take longest. -->
-    <test.order.full>reversealphabetical</test.order.full>
+    <test.order>reversealphabetical</test.order>
+    <test.forks>3</test.forks>
+    <!-- No module waits for these tests, so they need not run apart. -->
+    <test.phase>test</test.phase>
   </properties>
 
   <dependencies>

@@ -12,11 +12,6 @@
   <name>exporters</name>
   <description>The doors through which results leave: text, JSON, HTML, Prometheus, HdrHistogram log.</description>
 
-  <properties>
-    <!-- The second tier is in full-tier.xml. -->
-    <test.phase.full>none</test.phase.full>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.etcdprobe</groupId>

@@ -12,11 +12,6 @@
   <name>fsync-bench</name>
   <description>Everything that touches a disk: etcd's write patterns, the measured loop, host facts and noise.</description>
 
-  <properties>
-    <!-- The second tier is in full-tier.xml. -->
-    <test.phase.full>none</test.phase.full>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.etcdprobe</groupId>

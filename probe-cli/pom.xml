@@ -13,8 +13,6 @@
   <description>The etcd-probe command and its distribution.</description>
 
   <properties>
-    <!-- The second tier is in full-tier.xml. -->
-    <test.phase.full>none</test.phase.full>
     <!-- Debian and RPM packages take some seconds; -Dpackage.skip leaves them out. -->
     <package.skip>false</package.skip>
     <!-- The JDK that the runtime is made from; by default the one that builds. -->
@@ -88,16 +86,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These use a processor for a third of their time. -->
-          <forkCount>4</forkCount>
-          <!-- The longest are in the last packages, so these come first. -->
-          <runOrder>reversealphabetical</runOrder>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

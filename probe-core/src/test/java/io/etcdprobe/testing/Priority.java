@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Lets a process run before the compilers and the other tests of the build. A member that waits for
- * a processor is not healthy, and etcd-probe rightly reports that.
+ * a processor is not healthy, and etcd-probe rightly reports that. Members also run before
+ * commands, because the start of each JVM takes a processor for a second or two.
  */
 public final class Priority {
 
@@ -14,17 +15,19 @@ public final class Priority {
   private static final boolean RAISED =
       Boolean.getBoolean("test.priority") && "root".equals(System.getProperty("user.name"));
 
+  /** Nice values. Each step of five gives three times the share (sched(7)). */
+  private static final int COMMAND = -8;
+
+  private static final int MEMBER = -18;
+
   private Priority() {}
 
-  /**
-   * Gives this process the higher priority, or takes it back. A watch in a test's own process would
-   * else get no processor beside the members of all tests.
-   */
-  public static void own(boolean high) throws IOException, InterruptedException {
+  /** Gives this process the priority of a command, or takes it back. */
+  static void own(boolean high) throws IOException, InterruptedException {
     if (RAISED) {
       String threads = "$(ls /proc/" + ProcessHandle.current().pid() + "/task)";
       new ProcessBuilder(
-              "sh", "-c", "renice " + (high ? -10 : 0) + " " + threads + " >/dev/null 2>&1")
+              "sh", "-c", "renice " + (high ? COMMAND : 0) + " " + threads + " >/dev/null 2>&1")
           .start()
           .waitFor();
     }
@@ -32,10 +35,20 @@ public final class Priority {
 
   /** The same command with a higher priority, if that is allowed. It keeps its process id. */
   public static List<String> raised(List<String> command) {
+    return with(COMMAND, command);
+  }
+
+  /** The same for the command of a member. */
+  public static List<String> ofMember(List<String> command) {
+    return with(MEMBER, command);
+  }
+
+  private static List<String> with(int nice, List<String> command) {
     List<String> raised = new ArrayList<>();
     if (RAISED) {
       // In a container root may lack CAP_SYS_NICE.
-      raised.addAll(List.of("sh", "-c", "renice -10 $$ >/dev/null 2>&1; exec \"$@\"", "sh"));
+      raised.addAll(
+          List.of("sh", "-c", "renice " + nice + " $$ >/dev/null 2>&1; exec \"$@\"", "sh"));
     }
     raised.addAll(command);
     return raised;

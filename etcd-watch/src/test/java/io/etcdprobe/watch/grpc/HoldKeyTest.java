@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster's only permission to stop a member, in a real etcd. */
 @Timeout(180)
+@HighPriority
 class HoldKeyTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

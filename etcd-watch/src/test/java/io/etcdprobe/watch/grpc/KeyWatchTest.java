@@ -11,6 +11,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@HighPriority
 class KeyWatchTest {
 
   private static final long LONG = TimeUnit.MINUTES.toNanos(1);

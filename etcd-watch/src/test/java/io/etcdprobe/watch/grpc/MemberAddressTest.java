@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.AccessException;
 import io.etcdprobe.watch.access.Credentials;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(180)
 @EnabledIf("possible")
+@HighPriority
 class MemberAddressTest {
 
   private static final InetAddress IPV4 = InetAddress.ofLiteral("127.0.0.1");

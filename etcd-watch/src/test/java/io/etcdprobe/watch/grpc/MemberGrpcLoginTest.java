@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.watch.access.Access;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+@HighPriority
 class MemberGrpcLoginTest {
 
   private static final String KEY = "/etcd-probe/canary";

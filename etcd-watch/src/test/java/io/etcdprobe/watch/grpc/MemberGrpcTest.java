@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.watch.access.Access;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+@HighPriority
 class MemberGrpcTest {
 
   private static final Duration SHORT = Duration.ofMillis(300);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.AccessException;
 import io.etcdprobe.watch.access.Credentials;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+@HighPriority
 class MemberGrpcTlsTest {
 
   /** A fault late in a handshake of TLS 1.3 may show in several ways. */

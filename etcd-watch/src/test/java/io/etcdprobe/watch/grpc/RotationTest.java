@@ -10,6 +10,7 @@ import io.etcdprobe.core.timing.NanoClock;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
 import io.etcdprobe.watch.access.Identity;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @FullTier("waits until certificates expire")
 @Timeout(120)
 @EnabledIf("io.etcdprobe.testing.EtcdBuild#installed")
+@HighPriority
 class RotationTest {
 
   /**

@@ -11,6 +11,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.parse.MetricsParser;
 import io.etcdprobe.watch.parse.SourceException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Everything that a live member tells, and what is said after it is gone. */
 @Timeout(120)
+@HighPriority
 class RealMemberTest {
 
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";

@@ -8,6 +8,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code fleet.yml} with two etcd-probes, a pair of Prometheus servers and real clusters. */
 @FullTier("two Prometheus servers and real clusters")
 @Timeout(180)
+@HighPriority
 class FleetShardsTest {
 
   private static final int CLUSTERS = 4;

@@ -9,6 +9,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Priority;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @FullTier("real clusters that are stopped")
 @Timeout(180)
+@HighPriority
 class MonitorsTest {
 
   private static final Path ICINGA = Path.of("icinga");

@@ -10,6 +10,7 @@ import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoring;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A play on a real cluster, with a watchdog that always says the same. */
 @FullTier("a real cluster on loop devices")
+@HighPriority
 class PlayTest {
 
   private static final String SCENARIO =

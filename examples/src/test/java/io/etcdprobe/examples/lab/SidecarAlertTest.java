@@ -16,6 +16,7 @@ import io.etcdprobe.examples.lab.cluster.Scratch;
 import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that we ship, only without their waiting times.
  */
 @FullTier("a real Prometheus waits for a slow disk")
+@HighPriority
 class SidecarAlertTest {
 
   private static final int DISK_MIB = 300;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PathsTest {
 
   /** Plays at a time: they mostly wait, but each starts three processes at once. */
-  private static final int AT_A_TIME = 4;
+  private static final int AT_A_TIME = 3;
 
   /** With this variable set all plays are played, which takes some minutes. */
   private static final String ALL = "ETCD_PROBE_ALL_PATHS";

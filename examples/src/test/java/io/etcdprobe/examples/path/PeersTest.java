@@ -9,6 +9,8 @@ import io.etcdprobe.examples.path.PeerPlay.Role;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,11 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Plays faults on the paths between real members in network namespaces, and looks whether the
  * sidecar beside the leader names each one and blames nothing else.
- *
- * <p>On a busy machine it may need its second try: a member then lacks processor time, or its
- * kernel sends segments again, and the sidecar reports that before the fault.
  */
 @FullTier("real members in network namespaces, a minute a play")
+@HighPriority
 class PeersTest {
 
   /** Plays at a time. */
@@ -291,7 +291,8 @@ class PeersTest {
             "--initial-cluster-state=" + state,
             // A member that is behind by more than 5,000 entries and this gets a snapshot.
             "--snapshot-count=1000"));
-    return net.start(host, folder.resolve("etcd-" + host + "-" + state), command);
+    return net.start(
+        host, folder.resolve("etcd-" + host + "-" + state), Priority.ofMember(command));
   }
 
   /** Waits until all serve. */

@@ -6,8 +6,8 @@ import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopVerdict;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +19,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which is then killed. Writes go on if one succeeds within some election timeouts.
  */
 @FullTier("ten real clusters that go through thirty states")
+@HighPriority
 class StopTruthTest {
 
   /**
@@ -52,7 +51,7 @@ class StopTruthTest {
       "ok ok ok learner: m1, ok ok down learner: m2, ok ok paused learner: m3 n,"
           + " ok ok ok learner full: m2";
 
-  private static final int AT_ONCE = 5;
+  private static final int AT_ONCE = 4;
   private static final Duration ELECTIONS = Duration.ofSeconds(5);
 
   @TempDir(factory = MemoryDirectory.class)
@@ -73,16 +72,6 @@ class StopTruthTest {
     public String toString() {
       return "%-28s writes %-5s %s".formatted(state, writes, StopText.line(answer));
     }
-  }
-
-  @BeforeAll
-  static void raisePriority() throws Exception {
-    Priority.own(true);
-  }
-
-  @AfterAll
-  static void lowerPriority() throws Exception {
-    Priority.own(false);
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code disk --like} on real members. */
+@HighPriority
 class LikeTest {
 
   private static final int VALUE_BYTES = 1000;

@@ -9,6 +9,7 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code sidecar} as a process of its own. */
+@HighPriority
 class SidecarTest {
 
   private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
@@ -315,6 +317,7 @@ class SidecarTest {
         List.of(
             "strace",
             "-f",
+            "--seccomp-bpf",
             "-o",
             "/dev/null",
             "-e",

@@ -12,6 +12,7 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Priority;
 import io.etcdprobe.testing.Programs;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code watch} on the kinds of clusters that people run, where not every member can be asked. */
 @FullTier("one cluster for each kind and each build of etcd")
+@HighPriority
 class ClusterKindsTest {
 
   @TempDir Path scratch;
@@ -136,7 +138,7 @@ class ClusterKindsTest {
             .formatted(grpc, http, peer));
     Process member =
         new ProcessBuilder(
-                Priority.raised(List.of(build.etcd().toString(), "--config-file=config")))
+                Priority.ofMember(List.of(build.etcd().toString(), "--config-file=config")))
             .directory(data.toFile())
             .redirectErrorStream(true)
             .redirectOutput(scratch.resolve("s1.log").toFile())

@@ -10,6 +10,7 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code watch --once} for monitoring systems, on real members and with a real sidecar. */
 @FullTier("waits as monitoring systems do")
+@HighPriority
 class MonitoredTest {
 
   private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");

@@ -8,6 +8,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged sidecar, with the options that its launcher gives the JVM, beside real members. */
 @FullTier("a part of the benchmarks, with a real cluster")
+@HighPriority
 class SidecarProcessTest {
 
   private static final Duration WATCHED = Duration.ofSeconds(8);

@@ -8,16 +8,17 @@
     <artifactId>etcd-probe-parent</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>fsync-bench-full-tier</artifactId>
+  <artifactId>fsync-bench-tests</artifactId>
   <packaging>pom</packaging>
-  <name>fsync-bench, second tier</name>
-  <description>Runs the second tier of the tests beside this file, so that no module waits for it.</description>
+  <name>fsync-bench, tests</name>
+  <description>Runs the tests beside this file, so that no module waits for them.</description>
 
   <properties>
     <!-- The target folder is that of the module beside it. -->
     <maven.clean.skip>true</maven.clean.skip>
-    <!-- RealCulpritsTest takes longest. -->
-    <test.order.full>reversealphabetical</test.order.full>
+    <test.phase>test</test.phase>
+    <!-- Two would share the disk that they measure. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

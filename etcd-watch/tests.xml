@@ -8,14 +8,15 @@
     <artifactId>etcd-probe-parent</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>etcd-watch-full-tier</artifactId>
+  <artifactId>etcd-watch-tests</artifactId>
   <packaging>pom</packaging>
-  <name>etcd-watch, second tier</name>
-  <description>Runs the second tier of the tests beside this file, so that no module waits for it.</description>
+  <name>etcd-watch, tests</name>
+  <description>Runs the tests beside this file, so that no module waits for them.</description>
 
   <properties>
     <!-- The target folder is that of the module beside it. -->
     <maven.clean.skip>true</maven.clean.skip>
+    <test.phase>test</test.phase>
   </properties>
 
   <dependencies>

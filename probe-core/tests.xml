@@ -8,37 +8,27 @@
     <artifactId>etcd-probe-parent</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>exporters-full-tier</artifactId>
+  <artifactId>probe-core-tests</artifactId>
   <packaging>pom</packaging>
-  <name>exporters, second tier</name>
-  <description>Runs the second tier of the tests beside this file, so that no module waits for it.</description>
+  <name>probe-core, tests</name>
+  <description>Runs the tests beside this file, so that no module waits for them.</description>
 
   <properties>
     <!-- The target folder is that of the module beside it. -->
     <maven.clean.skip>true</maven.clean.skip>
-    <!-- It has two classes. -->
-    <test.forks.full>2</test.forks.full>
+    <test.phase>test</test.phase>
+    <!-- These only compute, and one process warms up once. -->
+    <test.forks>1</test.forks>
+    <test.jit/>
   </properties>
 
   <dependencies>
     <dependency>
       <!-- Its dependencies are taken from here, its classes from the folder. -->
       <groupId>io.etcdprobe</groupId>
-      <artifactId>exporters</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.etcdprobe</groupId>
       <artifactId>probe-core</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

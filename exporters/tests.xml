@@ -8,25 +8,22 @@
     <artifactId>etcd-probe-parent</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>etcd-probe-full-tier</artifactId>
+  <artifactId>exporters-tests</artifactId>
   <packaging>pom</packaging>
-  <name>etcd-probe, second tier</name>
-  <description>Runs the second tier of the tests beside this file, so that no module waits for it.</description>
+  <name>exporters, tests</name>
+  <description>Runs the tests beside this file, so that no module waits for them.</description>
 
   <properties>
     <!-- The target folder is that of the module beside it. -->
     <maven.clean.skip>true</maven.clean.skip>
-    <!-- So the last ones to begin are no longer than the others. -->
-    <test.order.full>reversealphabetical</test.order.full>
-    <!-- These use a processor for a third of their time. -->
-    <test.forks.full>4</test.forks.full>
+    <test.phase>test</test.phase>
   </properties>
 
   <dependencies>
     <dependency>
       <!-- Its dependencies are taken from here, its classes from the folder. -->
       <groupId>io.etcdprobe</groupId>
-      <artifactId>etcd-probe</artifactId>
+      <artifactId>exporters</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -36,11 +33,6 @@
       <artifactId>probe-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

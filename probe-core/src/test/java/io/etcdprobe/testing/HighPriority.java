@@ -1,0 +1,35 @@
+package io.etcdprobe.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Marks a test class that asks real members from its own process. That process, and what it starts,
+ * has the {@link Priority} of a command meanwhile. Else it would get no processor beside the
+ * commands of other tests, and its requests would time out.
+ */
+@ExtendWith(HighPriority.Extension.class)
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface HighPriority {
+
+  /** Raises the priority, and takes it back. */
+  final class Extension implements BeforeAllCallback, AfterAllCallback {
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws Exception {
+      Priority.own(true);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws Exception {
+      Priority.own(false);
+    }
+  }
+}
