@@ -3,8 +3,8 @@ package io.etcdprobe.core.latency;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.HdrHistogram.AbstractHistogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * Keeps the latencies of each interval, to compute at the end of a measurement how much the
@@ -64,12 +64,17 @@ public final class DependenceEstimator {
   }
 
   private static long[] pairs(AbstractHistogram interval) {
-    List<long[]> seen = new ArrayList<>();
-    for (HistogramIterationValue value : interval.recordedValues()) {
-      long nanos = interval.medianEquivalentValue(value.getValueIteratedTo());
-      seen.add(new long[] {nanos, value.getCountAddedInThisIterationStep()});
+    LongStream.Builder pairs = LongStream.builder();
+    // HdrHistogram's iterators would begin at 0, thousands of empty buckets before the first value.
+    for (long nanos = interval.getMinValue();
+        nanos <= interval.getMaxValue();
+        nanos = interval.nextNonEquivalentValue(nanos)) {
+      long count = interval.getCountAtValue(nanos);
+      if (count > 0) {
+        pairs.add(interval.medianEquivalentValue(nanos)).add(count);
+      }
     }
-    return seen.stream().flatMapToLong(Arrays::stream).toArray();
+    return pairs.build().toArray();
   }
 
   private static long[] merged(long[] one, long[] other) {
