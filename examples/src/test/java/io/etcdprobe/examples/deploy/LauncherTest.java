@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -235,6 +236,7 @@ class LauncherTest {
   }
 
   /** The shell makes and removes the folder, as this JVM may not know such names either. */
+  @FullTier("starts the packaged command five times")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -1,5 +1,7 @@
 package io.etcdprobe.examples.deploy;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -57,6 +59,7 @@ class VerifyTest {
     Files.writeString(clone.resolve("build/tools.sh"), "tools() { :; }\n");
     script(clone.resolve("build/newer-peers"), "");
     script(clone.resolve("build/test-times"), "echo no times");
+    script(clone.resolve("build/untested-classes"), "");
     script(path.resolve("mvn"), "echo '[INFO] BUILD SUCCESS'");
   }
 
@@ -107,6 +110,26 @@ class VerifyTest {
         .endsWith("tests that need them will be skipped; install them as root");
     assertThat(result.output()).contains("BUILD SUCCESS");
     assertThat(result.status()).isZero();
+  }
+
+  @Test
+  void shouldNameAShippedClassThatNoTestLoaded() throws Exception {
+    Path check = clone.resolve("build/untested-classes");
+    Files.copy(SOURCE.resolve("build/untested-classes"), check, REPLACE_EXISTING, COPY_ATTRIBUTES);
+    for (String module : List.of("fsync-bench", "etcd-watch", "exporters", "probe-cli")) {
+      Files.createDirectories(clone.resolve(module + "/target/classes"));
+    }
+    Path classes = Files.createDirectories(clone.resolve("probe-core/target/classes/io/etcdprobe"));
+    for (String name : List.of("Used", "Used$1", "Unused", "package-info")) {
+      Files.createFile(classes.resolve(name + ".class"));
+    }
+    Path log = Files.createDirectories(clone.resolve("target/loaded")).resolve("1.log");
+    Files.writeString(log, "[0.1s][info][class,load] io.etcdprobe.Used source: file:/x\n");
+
+    Tool.Result result = Tool.run(check.toString());
+
+    assertThat(result.output()).endsWith("add one: io.etcdprobe.Unused\n").hasLineCount(1);
+    assertThat(result.status()).isOne();
   }
 
   private void refused(String reason, String... arguments) throws Exception {

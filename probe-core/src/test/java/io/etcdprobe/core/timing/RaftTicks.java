@@ -134,7 +134,8 @@ final class RaftTicks {
 
   private boolean campaigns() {
     for (int i = 0; i < followers; i++) {
-      if (!asked[i] && elapsed(i) >= timeout[i]) {
+      // The second condition follows from the third, and is much cheaper.
+      if (!asked[i] && now - heard[i] >= timeout[i] - 1 && elapsed(i) >= timeout[i]) {
         asked[i] = true;
         int votes = 0;
         for (int j = 0; j < followers; j++) {
