@@ -161,7 +161,7 @@ public final class EtcdMember implements AutoCloseable {
     List<String> gated =
         new ArrayList<>(List.of("sh", "-c", "read -r go && exec \"$@\" </dev/null", "sh"));
     gated.addAll(command);
-    return new ProcessBuilder(Priority.ofMember(gated))
+    return new ProcessBuilder(Priority.highest(gated))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
         .start();

@@ -18,7 +18,7 @@ public final class Priority {
   /** Nice values. Each step of five gives three times the share (sched(7)). */
   private static final int COMMAND = -8;
 
-  private static final int MEMBER = -18;
+  private static final int HIGHEST = -18;
 
   private Priority() {}
 
@@ -38,9 +38,9 @@ public final class Priority {
     return with(COMMAND, command);
   }
 
-  /** The same for the command of a member. */
-  public static List<String> ofMember(List<String> command) {
-    return with(MEMBER, command);
+  /** The same for a member, or for a command that has a deadline of its own. */
+  public static List<String> highest(List<String> command) {
+    return with(HIGHEST, command);
   }
 
   private static List<String> with(int nice, List<String> command) {

@@ -291,8 +291,7 @@ class PeersTest {
             "--initial-cluster-state=" + state,
             // A member that is behind by more than 5,000 entries and this gets a snapshot.
             "--snapshot-count=1000"));
-    return net.start(
-        host, folder.resolve("etcd-" + host + "-" + state), Priority.ofMember(command));
+    return net.start(host, folder.resolve("etcd-" + host + "-" + state), Priority.highest(command));
   }
 
   /** Waits until all serve. */

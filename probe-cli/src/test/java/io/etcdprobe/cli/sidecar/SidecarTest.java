@@ -395,9 +395,16 @@ class SidecarTest {
           "it answers",
           () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? answers.*"));
       String[] canStop = {"can-stop", "--sidecar=" + url(sidecar), "--format=json"};
-      sidecar.until("it judged", () -> ProbeProcess.inside(canStop).status() == 2);
-      assertThat(ProbeProcess.inside(canStop).out())
-          .contains("\"member\":\"m1\"", "it is the only voting member");
+      // Until the name is known, the answer has the member's ID.
+      sidecar.until(
+          "it judged m1",
+          () ->
+              ProbeProcess.inside(canStop)
+                  .out()
+                  .matches("(?s).*\"member\":\"m1\".*\"verdict\":\"no\".*"));
+      Result answer = ProbeProcess.inside(canStop);
+      assertThat(answer.status()).isEqualTo(2);
+      assertThat(answer.out()).contains("it is the only voting member");
       cluster.member(0).kill();
       sidecar.until("it is down", () -> event(sidecar, "began", "member-down"));
       cluster.member(0).restart();

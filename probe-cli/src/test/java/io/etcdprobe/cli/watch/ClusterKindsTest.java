@@ -138,7 +138,7 @@ class ClusterKindsTest {
             .formatted(grpc, http, peer));
     Process member =
         new ProcessBuilder(
-                Priority.ofMember(List.of(build.etcd().toString(), "--config-file=config")))
+                Priority.highest(List.of(build.etcd().toString(), "--config-file=config")))
             .directory(data.toFile())
             .redirectErrorStream(true)
             .redirectOutput(scratch.resolve("s1.log").toFile())
