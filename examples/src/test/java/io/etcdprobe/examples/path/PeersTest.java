@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,7 +180,7 @@ class PeersTest {
                   "--events=" + events));
       long due = System.nanoTime() + BEFORE.toNanos();
       List<String> complaints = unseen(net, roles);
-      LockSupport.parkNanos(due - System.nanoTime());
+      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       Instant began = Instant.now();
       for (String rule : play.rules) {
         net.in("r", "nft 'add rule inet paths through " + filled(rule, roles) + "'");
@@ -206,7 +205,7 @@ class PeersTest {
       if (play.replaces) {
         replace(net, build, roles, members, data, folder);
       }
-      LockSupport.parkNanos(play.lasts.toNanos());
+      Thread.sleep(play.lasts);
       if (!sidecar.isAlive()) {
         throw new IOException("the sidecar ended: " + Files.readString(folder.resolve("sidecar")));
       }
@@ -327,7 +326,7 @@ class PeersTest {
       } catch (IOException notYet) {
         said = String.valueOf(notYet.getMessage());
       }
-      LockSupport.parkNanos(200_000_000);
+      Thread.sleep(200);
     }
     throw new IOException("no leader: " + said);
   }

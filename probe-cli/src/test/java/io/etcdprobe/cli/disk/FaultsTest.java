@@ -9,7 +9,6 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.UsageTest;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -217,17 +216,19 @@ class FaultsTest {
             directory.toString());
     probe.until("files", this::writing);
     Path filler = directory.resolve("filler");
-    // After a second the run would notice a full volume, and end before a write fails. To fill
-    // 300 MB may take that long, so the volume shrinks to what is used, and dd takes the last
-    // bytes.
+    // The volume shrinks to what is used, and dd takes the last bytes.
     FileStore volume = Files.getFileStore(directory);
     probe.until("it has shrunk", () -> shrink(volume));
-    command(
-        Priority.raised(List.of("dd", "if=/dev/zero", "of=" + filler, "bs=1M"))
-            .toArray(String[]::new));
+    command("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
     Result result = probe.await();
 
-    oneLineAnywhere(result, "ran out of space after");
+    // A write fails, or the run sees the full volume first, as it looks once a second.
+    if (result.err().isEmpty()) {
+      assertThat(result.text()).contains("others filled the volume");
+      assertThat(result.status()).isNotZero();
+    } else {
+      oneLineAnywhere(result, "ran out of space after");
+    }
     try (Stream<Path> left = Files.list(directory)) {
       assertThat(left).containsExactly(filler);
     }

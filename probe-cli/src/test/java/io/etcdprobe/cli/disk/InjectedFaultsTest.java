@@ -39,6 +39,19 @@ class InjectedFaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @FullTier("a disk that is played in real time")
+  @Test
+  void shouldSuspectAThinPoolWhereAWriteFindsNoSpaceOnAnEmptyVolume() throws Exception {
+    Result result = strace("fdatasync:error=ENOSPC:when=100").await();
+
+    assertThat(result.errLines())
+        .singleElement()
+        .asString()
+        .contains("reports no space, though", "a thin pool");
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(directory).isEmptyDirectory();
+  }
+
   @Test
   void shouldFailADiskThatAnswersAnErrorFromTheFirstWriteOn() throws Exception {
     Instant before = Instant.now();
