@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.canstop.SidecarAnswer.Sidecar;
+import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.LibraryLogs;
@@ -135,6 +136,7 @@ public final class CanStopCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
+    CarrierWatchdog.start();
     StopSignals.handle(stop::countDown, () -> {});
     if (fleet != null) {
       refuseBeside("--fleet", OF_FLEETS);

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.disk;
 
+import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.RateText;
@@ -113,6 +114,7 @@ final class LikeOptions {
       return null;
     }
     LibraryLogs.silence();
+    CarrierWatchdog.start();
     Settings settings = access.settings(endpoint, "--like");
     List<URI> uris = AccessOptions.uris(settings);
     if (uris.size() > 1) {

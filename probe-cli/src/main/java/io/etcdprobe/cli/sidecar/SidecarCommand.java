@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.LibraryLogs;
@@ -72,6 +73,7 @@ public final class SidecarCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
+    CarrierWatchdog.start();
     if (secret != null) {
       throw new UsageException("--password: " + Secrets.ADVICE);
     }

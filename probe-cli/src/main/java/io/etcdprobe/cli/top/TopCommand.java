@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.top;
 
+import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.LibraryLogs;
@@ -92,6 +93,7 @@ public final class TopCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
+    CarrierWatchdog.start();
     if (length.isZero()) {
       throw new UsageException("--for: 0 counts nothing; give for example 10s");
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.watch;
 
+import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -155,6 +156,7 @@ public final class WatchCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
+    CarrierWatchdog.start();
     if (fleet != null) {
       return watch(fleet);
     }

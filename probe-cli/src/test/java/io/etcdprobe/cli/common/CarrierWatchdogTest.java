@@ -1,0 +1,50 @@
+package io.etcdprobe.cli.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+class CarrierWatchdogTest {
+
+  private static final CountDownLatch RELEASE = new CountDownLatch(1);
+
+  /** Who uses it keeps a carrier until it is initialized. */
+  private static final class Waiting {
+    static {
+      try {
+        RELEASE.await();
+      } catch (InterruptedException unexpected) {
+        throw new IllegalStateException(unexpected);
+      }
+    }
+
+    static void use() {}
+  }
+
+  @Test
+  void shouldRunTheThreadThatAllCarriersWaitFor() throws Exception {
+    List<Thread> threads = new ArrayList<>();
+    try {
+      // More than there are carriers, so that the scheduler's queue is not empty.
+      int waiting = Runtime.getRuntime().availableProcessors() + 20;
+      for (int i = 0; i < waiting; i++) {
+        threads.add(Thread.startVirtualThread(() -> Waiting.use()));
+      }
+      Thread last = Thread.startVirtualThread(RELEASE::countDown);
+      threads.add(last);
+      last.join(Duration.ofMillis(200));
+
+      CarrierWatchdog.check(Duration.ofMillis(200));
+
+      for (Thread thread : threads) {
+        assertThat(thread.join(Duration.ofSeconds(30))).as("it ended").isTrue();
+      }
+    } finally {
+      RELEASE.countDown();
+    }
+  }
+}
