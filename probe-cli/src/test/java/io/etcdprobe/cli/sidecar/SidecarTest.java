@@ -273,7 +273,7 @@ class SidecarTest {
       // A sample is under way most of the time, and none is a stall by itself.
       ProbeProcess sidecar =
           startWithSlowSyncs(
-              60_000,
+              40_000,
               "sidecar",
               NOBODY,
               "--listen=127.0.0.1:0",
