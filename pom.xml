@@ -35,6 +35,9 @@
     <format.mode>--check</format.mode>
     <format.skip>false</format.skip>
 
+    <!-- The slowest of the checks for libraries that the checked code does not call: Mockito, Truth, Guava and others. -->
+    <errorprone.off>-Xep:DirectInvocationOnMock:OFF -Xep:MockNotUsedInProduction:OFF -Xep:DoNotMock:OFF -Xep:TruthIncompatibleType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:MissingFail:OFF -Xep:AssertThrowsMinimizer:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:TypeEquals:OFF</errorprone.off>
+
     <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dtest.priority=true</test.jvm>
     <!-- Short tests never earn back what the second JIT costs. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -312,7 +315,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:LongDoubleConversion:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:LongDoubleConversion:OFF ${errorprone.off} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</arg>
               <!-- A compiler that lives for seconds never earns back what the second JIT and a parallel collector cost. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>

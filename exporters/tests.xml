@@ -17,6 +17,8 @@
     <!-- The target folder is that of the module beside it. -->
     <maven.clean.skip>true</maven.clean.skip>
     <test.phase>test</test.phase>
+    <!-- These mostly compute, and one process warms up once. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

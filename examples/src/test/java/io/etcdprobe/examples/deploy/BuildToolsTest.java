@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,6 +113,7 @@ class BuildToolsTest {
     assertThat(directory.resolve("jdk")).doesNotExist();
   }
 
+  @FullTier("compiles the program that fetches, twice")
   @ParameterizedTest
   @ValueSource(strings = {"", "no archive of Maven"})
   void shouldLeaveNothingOfAMavenThatItCouldNotFetch(String content) throws Exception {
