@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Marks a test class that asks real members from its own process. That process, and what it starts,
- * has the {@link Priority} of a command meanwhile. Else it would get no processor beside the
- * commands of other tests, and its requests would time out.
+ * Marks a test class that asks real members from its own process, or starts commands with limits of
+ * time. That process, and what it starts, has the {@link Priority} of a command meanwhile. Else it
+ * would get no processor beside the commands of other tests, and its requests would time out.
  */
 @ExtendWith(HighPriority.Extension.class)
 @Retention(RetentionPolicy.RUNTIME)

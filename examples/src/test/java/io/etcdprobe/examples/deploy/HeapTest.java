@@ -52,6 +52,7 @@ class HeapTest {
             "sh",
             "-c",
             """
+            renice -8 $$ >/dev/null 2>&1 || :
             "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir="$2" >"$3" 2>&1 &
             """
                 + Tool.UNTIL_IT_RUNS,

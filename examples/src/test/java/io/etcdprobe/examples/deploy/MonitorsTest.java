@@ -225,7 +225,7 @@ class MonitorsTest {
                         .replace(INSTALLED, installed + "/")
                         .replace(":9579", ":" + port)));
     ProcessBuilder command =
-        new ProcessBuilder(Priority.raised(words)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        new ProcessBuilder(Priority.highest(words)).redirectError(ProcessBuilder.Redirect.DISCARD);
     command.environment().put("HOST_IP", "127.0.0.1");
     long start = System.nanoTime();
     Process process = command.start();

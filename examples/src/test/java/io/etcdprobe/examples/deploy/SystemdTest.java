@@ -3,6 +3,7 @@ package io.etcdprobe.examples.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.HighPriority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@HighPriority
 class SystemdTest {
 
   private static final Path UNIT = Path.of("systemd/etcd-probe.service");

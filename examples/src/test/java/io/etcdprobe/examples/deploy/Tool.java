@@ -25,8 +25,6 @@ public final class Tool {
         tries=$((tries + 1))
         sleep 0.1
       done
-      # It has little time for its end, and would lose the processor to the commands of other tests.
-      renice -8 $(ls /proc/$pid/task) >/dev/null 2>&1 || :
       kill -TERM $pid
       status=0
       wait $pid || status=$?
