@@ -96,8 +96,8 @@ final class Plays {
             .expect("b", "a", "bandwidth", "fail", "[89]\\.?\\d* MB/s back"),
         Play.of("a link of 400 Mbit/s to a")
             .router("tc qdisc add dev toa root tbf rate 400mbit burst 256k latency 50ms")
-            .expect("a", "b", "bandwidth", "warn|inconclusive", "there, [34]\\d(\\.\\d)? MB/s back")
-            .expect("b", "a", "bandwidth", "warn|inconclusive", "^[34]\\d(\\.\\d)? MB/s there"),
+            .expect("a", "b", "bandwidth", "warn", "there, [34]\\d(\\.\\d)? MB/s back")
+            .expect("b", "a", "bandwidth", "warn", "^[34]\\d(\\.\\d)? MB/s there"),
         relay("far away, 25 ms each way", 25_000, 0, "warn", "p50 5[0-9]"),
         relay("too far away, 60 ms each way", 60_000, 0, "fail", "p50 12[0-9]"),
         relay("jitter, 1 to 61 ms each way", 1_000, 60_000, "fail|warn", "p50 "),

@@ -204,11 +204,24 @@ class FaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
     mountTmpfs("size=440m");
     ProbeProcess probe =
         ProbeProcess.start(
             scratch,
-            List.of(),
+            // The run looks at the free space once a second. It learns it late, so a write fails
+            // first.
+            List.of(
+                "strace",
+                "-f",
+                "--seccomp-bpf",
+                "-qq",
+                "-o",
+                "/dev/null",
+                "-e",
+                "trace=%fstatfs,%statfs",
+                "-e",
+                "inject=%fstatfs,%statfs:delay_exit=1500000"),
             "disk",
             "--rate=1000",
             "--duration=20s",
@@ -222,13 +235,9 @@ class FaultsTest {
     command("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
     Result result = probe.await();
 
-    // A write fails, or the run sees the full volume first, as it looks once a second.
-    if (result.err().isEmpty()) {
-      assertThat(result.text()).contains("others filled the volume");
-      assertThat(result.status()).isNotZero();
-    } else {
-      oneLineAnywhere(result, "ran out of space after");
-    }
+    // strace writes a line of its own if the process ends during a delay.
+    String err = result.err().replaceAll("(?m)^strace: .*\n", "");
+    oneLineAnywhere(new Result(result.status(), result.out(), err), "ran out of space after");
     try (Stream<Path> left = Files.list(directory)) {
       assertThat(left).containsExactly(filler);
     }
