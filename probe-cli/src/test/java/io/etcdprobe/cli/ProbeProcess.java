@@ -102,8 +102,10 @@ public final class ProbeProcess {
     command.addAll(List.of(arguments));
     Path out = Files.createTempFile(scratch, "out", "");
     Path err = Files.createTempFile(scratch, "err", "");
+    // A check for node-problem-detector ends itself after some seconds, however little it has run.
+    boolean deadline = command.contains("--format=npd");
     Process process =
-        new ProcessBuilder(Priority.raised(command))
+        new ProcessBuilder(deadline ? Priority.highest(command) : Priority.raised(command))
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();

@@ -12,7 +12,6 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -156,7 +155,7 @@ class MonitoredTest {
   /** As a process of its own: one for node-problem-detector ends itself when its time is over. */
   private Result watch(String... arguments) {
     try {
-      return ProbeProcess.start(scratch, Priority.highest(List.of()), words(arguments)).await();
+      return ProbeProcess.run(scratch, words(arguments));
     } catch (Exception failed) {
       throw new AssertionError(failed);
     }
