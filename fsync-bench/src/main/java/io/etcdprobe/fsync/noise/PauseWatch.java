@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Records pauses of this process and its machine, at little cost, for as long as the process runs.
  * A thread sleeps 100 ms at a time. From the moment at which a measurement is expected, it sleeps
  * 25 ms at a time. The virtual machine reports garbage collections. Each {@link #mark} reads steal
- * time and the throttling of our control group.
+ * time, the throttling of our control group and the calling thread's wait for a processor.
  *
  * {@snippet :
  * pauses.expect(due);
@@ -48,17 +48,20 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private final long collectionsBefore = collections.totalCount();
   private final Sleeper sleeper = new Sleeper(this::sleep, hiccups, () -> {}, late -> {});
   private final CpuThrottling throttle;
+  private final Path proc;
   private final Path stat;
 
   /** The text of /proc/stat. It is kept unparsed, as it is hardly ever needed. */
   private @Nullable String marked;
 
   private long markedThrottle = -1;
+  private long markedRunDelay = -1;
   private long markedAt;
   private volatile boolean expecting;
   private volatile long expected;
 
   PauseWatch(Path proc, Path groups) {
+    this.proc = proc;
     stat = proc.resolve("stat");
     throttle = new CpuThrottling(proc, groups);
   }
@@ -100,10 +103,12 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
     marked = SmallFile.text(stat);
     markedThrottle = throttle.nanos();
     markedAt = System.nanoTime();
+    markedRunDelay = RunDelay.ofThisThread(proc);
   }
 
   @Override
   public StallOrigin originOf(long startNanos, long endNanos) {
+    long waited = runDelayWithin(endNanos - startNanos);
     settle(endNanos);
     long now = System.nanoTime();
     CpuTimes before = cpu(marked);
@@ -120,7 +125,22 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
         && throttled - markedThrottle > StallAttribution.EXPLAINED * (endNanos - startNanos)) {
       ownPauses.add(markedAt, now);
     }
-    return attribution.originOf(startNanos, endNanos);
+    StallOrigin origin = attribution.originOf(startNanos, endNanos);
+    return origin == StallOrigin.DISK
+            && waited > StallAttribution.EXPLAINED * (endNanos - startNanos)
+        ? StallOrigin.HOST
+        : origin;
+  }
+
+  /**
+   * How long the calling thread waited for a processor during a measurement, at least; nanoseconds.
+   * The sleeping thread may have got one in that time. All time since the mark that lies outside
+   * the measurement is subtracted, as the thread may have waited then.
+   */
+  private long runDelayWithin(long measuredNanos) {
+    long total = RunDelay.ofThisThread(proc);
+    long outside = System.nanoTime() - markedAt - measuredNanos;
+    return total < 0 || markedRunDelay < 0 ? 0 : total - markedRunDelay - outside;
   }
 
   private void settle(long end) {

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PauseWatchTest {
 
@@ -70,6 +72,24 @@ class PauseWatchTest {
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 91000\n");
 
     assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.PROBE);
+    watch.close();
+  }
+
+  /** The wait may have been before the measurement, so that time does not count. */
+  @ParameterizedTest
+  @CsvSource({"0,5000,HOST", "0,30,DISK", "100,100,DISK"})
+  void shouldBlameTheHostIfTheThreadWaitedForAProcessorDuringMostOfAStall(
+      long millisBefore, long millisWaited, StallOrigin origin) throws Exception {
+    Path schedstat = Files.createDirectory(root.resolve("thread-self")).resolve("schedstat");
+    Files.writeString(schedstat, "700 0 3\n");
+    PauseWatch watch = new PauseWatch(root, root);
+    watch.mark();
+    passes(millisBefore * MILLI);
+    long start = System.nanoTime();
+    passes(100 * MILLI);
+    Files.writeString(schedstat, "700 " + millisWaited * MILLI + " 4\n");
+
+    assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(origin);
     watch.close();
   }
 

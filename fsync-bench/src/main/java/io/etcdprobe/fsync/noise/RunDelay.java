@@ -1,4 +1,4 @@
-package io.etcdprobe.fsync.disk;
+package io.etcdprobe.fsync.noise;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,22 +6,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** How long a thread was ready but had no processor: the second figure of its schedstat. */
-final class RunDelay {
-
-  private static final Path SCHEDSTAT = Path.of("/proc/thread-self/schedstat");
+public final class RunDelay {
 
   private RunDelay() {}
 
   /** Returns the calling thread's total in nanoseconds, or -1 if the kernel does not count it. */
-  static long ofThisThread() {
+  public static long ofThisThread() {
+    return ofThisThread(Path.of("/proc"));
+  }
+
+  static long ofThisThread(Path proc) {
     try {
-      return parse(Files.readString(SCHEDSTAT));
+      return parse(Files.readString(proc.resolve("thread-self/schedstat")));
     } catch (IOException notKept) {
       return -1;
     }
   }
 
-  static long parse(String schedstat) {
+  private static long parse(String schedstat) {
     List<String> figures = List.of(schedstat.strip().split(" "));
     try {
       return figures.size() < 2 ? -1 : Long.parseLong(figures.get(1));
