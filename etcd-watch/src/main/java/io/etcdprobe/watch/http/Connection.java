@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -49,9 +50,8 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** The stages of a connection. */
+  /** The stages of a connection after it is made. */
   enum Stage {
-    CONNECTING,
     HANDSHAKE,
     ASKED,
     ANSWERED
@@ -59,7 +59,7 @@ final class Connection implements AutoCloseable {
 
   private final SocketChannel channel;
   private final @Nullable SSLContext identity;
-  private volatile Stage stage = Stage.CONNECTING;
+  private volatile Stage stage = Stage.HANDSHAKE;
   private boolean proven;
   private boolean offersHttp2;
 
@@ -78,11 +78,15 @@ final class Connection implements AutoCloseable {
     this.identity = identity;
   }
 
-  /** Connects. */
-  void connect(InetSocketAddress address) throws IOException {
-    channel.connect(address);
+  /**
+   * Connects. The time runs from the SYN, and the kernel is asked once more at its end. So a pause
+   * of this process cannot make a host look silent.
+   *
+   * @throws SocketTimeoutException if the host has not answered within the nanoseconds
+   */
+  void connect(InetSocketAddress address, long nanos) throws IOException {
+    channel.socket().connect(address, Math.clamp(nanos / 1_000_000, 1, Integer.MAX_VALUE));
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    stage = Stage.HANDSHAKE;
   }
 
   /** Offers HTTP/2 in the handshake (ALPN). Call it before. */

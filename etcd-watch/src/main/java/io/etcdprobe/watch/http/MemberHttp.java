@@ -16,6 +16,7 @@ import io.etcdprobe.watch.parse.SourceException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -233,7 +234,7 @@ public final class MemberHttp implements AutoCloseable {
       long share = (deadline - now) / (addresses.size() - i);
       Connection connection = connections.create(identity);
       try {
-        connect(connection, addresses.get(i), share);
+        connect(connection, addresses.get(i), share, timeout.toNanos() / addresses.size());
         return connection;
       } catch (SourceException failed) {
         // A refusal is more informative than a missing route, which is usual for IPv6 on most
@@ -244,17 +245,25 @@ public final class MemberHttp implements AutoCloseable {
     throw Objects.requireNonNull(fault);
   }
 
-  private void connect(Connection connection, InetAddress address, long nanos)
+  /**
+   * Connects within {@code nanos}. Silence counts against the host only if it had half of {@code
+   * fullShare}: a slow lookup or a pause of this process may have used up the rest.
+   */
+  private void connect(Connection connection, InetAddress address, long nanos, long fullShare)
       throws SourceException, InterruptedException {
-    CallTimeout watchdog = new CallTimeout(connection, nanos);
-    try (watchdog) {
-      connection.connect(new InetSocketAddress(address, endpoint.port()));
+    try {
+      connection.connect(new InetSocketAddress(address, endpoint.port()), nanos);
     } catch (IOException failure) {
       connections.close(connection);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      throw watchdog.bitten() ? late(connection, failure) : fault(connection, failure);
+      if (!(failure instanceof SocketTimeoutException)) {
+        throw fault(connection, failure);
+      }
+      throw nanos >= fullShare / 2
+          ? TransportFault.unreachable(timeout, failure)
+          : TransportFault.unconnected(timeout, failure);
     }
     host.answered(address);
   }
@@ -304,7 +313,6 @@ public final class MemberHttp implements AutoCloseable {
 
   private SourceException late(Connection connection, IOException failure) {
     return switch (connection.stage()) {
-      case CONNECTING -> TransportFault.unreachable(timeout, failure);
       case HANDSHAKE -> TransportFault.unconnected(timeout, failure);
       case ASKED -> TransportFault.unanswered(timeout, failure);
       case ANSWERED -> TransportFault.late(timeout, failure);

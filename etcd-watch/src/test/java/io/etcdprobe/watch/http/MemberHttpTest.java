@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.watch.access.NameService;
 import io.etcdprobe.watch.parse.Golden;
 import io.etcdprobe.watch.parse.MetricsParser;
 import io.etcdprobe.watch.parse.SourceException;
@@ -235,8 +237,15 @@ class MemberHttpTest {
     assertThat(fault).hasMessageContaining("the host member.invalid has no address");
   }
 
-  @Test
-  void shouldGiveUpOnAConnectionThatIsNeverMade() throws Exception {
+  /** Silence shows that a host is down only if the host had time to answer. */
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1,REFUSED", "slow.example,TIMEOUT"})
+  void shouldGiveUpOnAConnectionThatIsNeverMade(String host, Kind kind) throws Exception {
+    NameService slow =
+        name -> {
+          Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(600));
+          return List.of(InetAddress.getLoopbackAddress());
+        };
     // A listener whose queue is full drops further connections, as a firewall does.
     List<Socket> queue = new ArrayList<>();
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -250,10 +259,11 @@ class MemberHttpTest {
         }
       }
       long start = System.nanoTime();
-      SourceException fault =
-          fault(member(URI.create("http://127.0.0.1:" + full.getLocalPort()), SHORT));
-      assertThat(fault.kind()).isEqualTo(Kind.REFUSED);
-      assertThat(fault).hasMessageContaining("no connection within 300 ms");
+      URI endpoint = URI.create("http://" + host + ":" + full.getLocalPort());
+      members.add(new MemberHttp(MemberHttpTest::noTls, endpoint, Duration.ofSeconds(1), slow));
+      SourceException fault = fault(members.getLast());
+      assertThat(fault.kind()).isEqualTo(kind);
+      assertThat(fault).hasMessageContaining("no connection within 1 s");
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
     } finally {
       for (Socket waiting : queue) {

@@ -138,7 +138,24 @@ final class ProcessorTimeRule implements MemberRule {
         && silent(member.status())
         && silent >= 15 * Lookback.SECOND / 10
         && (Lookback.failures(member.raft()) > 1
-            || anotherAnswers(member, cluster, cluster.nowNanos() - silent));
+            || anotherAnswers(member, cluster, cluster.nowNanos() - silent))
+        && proberRan(member.raft().getLast(), cluster);
+  }
+
+  /**
+   * Whether the prober could have read an answer before this request timed out. After a long pause
+   * of its own, only an answer of another member in the request's second half shows that.
+   */
+  private static boolean proberRan(ReadResult<?> timedOut, ClusterWindow cluster) {
+    long half = timedOut.nanos() / 2;
+    return cluster.ownDelayNanos() <= half
+        || cluster.members().stream()
+            .flatMap(other -> other.raft().stream())
+            .anyMatch(
+                answer ->
+                    answer.ok()
+                        && timedOut.endNanos() - answer.startNanos() <= half
+                        && timedOut.endNanos() - answer.endNanos() >= 0);
   }
 
   private static boolean anotherAnswers(MemberWindow member, ClusterWindow cluster, long since) {

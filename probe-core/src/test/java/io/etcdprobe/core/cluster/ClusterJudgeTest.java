@@ -269,6 +269,27 @@ class ClusterJudgeTest {
   }
 
   @Test
+  void shouldNotBlameAMemberForRequestsThatTimedOutWhileTheProberWasPaused() {
+    ClusterWindow alone = cluster(leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 3));
+
+    assertThat(Samples.judge(alone)).extracting(Suspicion::cause).contains(Cause.CPU_STARVED);
+    assertThat(Samples.judge(Samples.ownDelay(alone, 2_500 * MS))).isEmpty();
+  }
+
+  @Test
+  void shouldBlameASilentMemberAfterAPauseOfTheProberIfOthersAnswerMeanwhile() {
+    ClusterWindow window =
+        cluster(
+            leader().asked(23, new Random(1)),
+            follower("m2").healthy(20).silent(ReadError.Kind.TIMEOUT, 3),
+            follower("m3").asked(23, new Random(2)));
+
+    assertThat(Samples.judge(Samples.ownDelay(window, 2_500 * MS)))
+        .extracting(Suspicion::member, Suspicion::cause)
+        .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.CPU_STARVED));
+  }
+
+  @Test
   void shouldNotCountOnAMemberWithoutAVote() {
     assertThat(
             judge(
