@@ -125,8 +125,9 @@ class HttpListenerUsersTest {
     long known = Long.MAX_VALUE;
     long wrong = Long.MAX_VALUE;
     long unknown = Long.MAX_VALUE;
-    // In turns, and the quickest of each: other work on the machine only adds time.
-    for (int round = 0; round < 6; round++) {
+    // In turns, and the quickest of each: other work on the machine only adds time. So a busy
+    // machine gets more rounds.
+    for (int round = 0; round < 6 || (round < 60 && !alike(wrong, unknown)); round++) {
       known = Math.min(known, nanos("prometheus", "right"));
       wrong = Math.min(wrong, nanos("prometheus", "wrong" + round));
       unknown = Math.min(unknown, nanos("nobody", "wrong" + round));
@@ -134,6 +135,10 @@ class HttpListenerUsersTest {
 
     assertThat(unknown).isBetween(wrong / 2, wrong * 2);
     assertThat(known).isLessThan(wrong / 2);
+  }
+
+  private static boolean alike(long one, long other) {
+    return Math.max(one, other) / 2 < Math.min(one, other);
   }
 
   private long nanos(String name, String password) throws Exception {

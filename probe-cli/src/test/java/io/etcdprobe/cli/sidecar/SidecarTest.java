@@ -11,6 +11,7 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -325,6 +326,8 @@ class SidecarTest {
             "-e",
             // The probe first practises with 2,500 calls in memory.
             "inject=fdatasync:delay_enter=" + micros + ":when=2520+"));
+    // chrt -R also takes the raised priority from the children of strace (sched(7)).
+    launcher.addAll(Priority.raised(List.of()));
     return ProbeProcess.start(scratch, launcher, arguments);
   }
 
