@@ -32,6 +32,9 @@ final class PathRule implements Rule {
   /** Retransmissions in a row if nothing at all comes back. */
   private static final int UNANSWERED = 2;
 
+  /** The shortest time that these take: 200 ms and 400 ms. */
+  private static final long UNANSWERED_NANOS = 600_000_000;
+
   /**
    * Each of the two streams between members carries a message at least each 5/3 s, also between
    * followers (rafthttp/stream.go, ConnReadTimeout / 3).
@@ -153,6 +156,25 @@ final class PathRule implements Rule {
     return path.roundTripNanos() >= cluster.timing(member).heartbeatNanos()
         ? Trouble.FAR
         : Trouble.NONE;
+  }
+
+  /**
+   * Whether a member's host has stopped acknowledging data, but not for long enough to report a
+   * cut. The probe's own requests time out sooner, and look like a paused process. The host of a
+   * paused process goes on acknowledging.
+   */
+  static boolean cutPending(MemberWindow member, ClusterWindow cluster) {
+    for (MemberWindow local : cluster.members()) {
+      for (PeerPath path : local.local().paths()) {
+        if (path.peer().equals(member.id())
+            && !path.stuck(UNANSWERED).isEmpty()
+            && path.unacknowledgedNanos() >= UNANSWERED_NANOS
+            && error(path, local, cluster) != Trouble.CUT) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static boolean loses(PeerPath.Loss loss) {

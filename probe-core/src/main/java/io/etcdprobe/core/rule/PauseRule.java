@@ -43,7 +43,7 @@ final class PauseRule implements MemberRule {
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, ClusterWindow cluster) {
-    if (ProcessorTimeRule.answersNothing(member, cluster)) {
+    if (ProcessorTimeRule.answersNothing(member, cluster) || PathRule.cutPending(member, cluster)) {
       return null;
     }
     StallSeverity scale = StallSeverity.of(member, cluster);

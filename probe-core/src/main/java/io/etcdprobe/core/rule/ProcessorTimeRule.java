@@ -64,7 +64,7 @@ final class ProcessorTimeRule implements MemberRule {
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, ClusterWindow cluster) {
-    if (starting(member, cluster) || !member.live()) {
+    if (starting(member, cluster) || !member.live() || PathRule.cutPending(member, cluster)) {
       return null;
     }
     if (answersNothing(member, cluster)) {

@@ -150,6 +150,19 @@ class PathRuleTest {
     }
   }
 
+  private void secondsWithoutAnswersOfM2(int count, Consumer<Wire> m2) {
+    for (int i = 0; i < count; i++) {
+      m2.accept(toM2);
+      toM3.well();
+      List<PeerConnection> connections = new ArrayList<>();
+      toM2.all.forEach(stream -> connections.add(stream.connection()));
+      toM3.all.forEach(stream -> connections.add(stream.connection()));
+      leader.healthy(1).peers(new PeerReading(true, connections));
+      second.silent(ReadError.Kind.TIMEOUT, 1);
+      third.healthy(1);
+    }
+  }
+
   private ClusterWindow window() {
     return cluster(leader, second, third);
   }
@@ -186,16 +199,7 @@ class PathRuleTest {
   @Test
   void shouldCallACutCriticalBehindWhichAMemberIsMissed() {
     seconds(20, Wire::well, Wire::well);
-    for (int i = 0; i < 3; i++) {
-      toM2.cut();
-      toM3.well();
-      List<PeerConnection> connections = new ArrayList<>();
-      toM2.all.forEach(stream -> connections.add(stream.connection()));
-      toM3.all.forEach(stream -> connections.add(stream.connection()));
-      leader.healthy(1).peers(new PeerReading(true, connections));
-      second.silent(ReadError.Kind.TIMEOUT, 1);
-      third.healthy(1);
-    }
+    secondsWithoutAnswersOfM2(3, Wire::cut);
 
     assertThat(found())
         .singleElement()
@@ -204,6 +208,23 @@ class PathRuleTest {
               assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
               assertThat(cut.severity()).as("2 of 3 are left").isEqualTo(Severity.CRITICAL);
             });
+  }
+
+  /** The probe's own requests time out a moment before the cut is certain. */
+  @Test
+  void shouldNotCallAMemberPausedWhileItsHostAcknowledgesNothing() {
+    seconds(20, Wire::well, Wire::well);
+    secondsWithoutAnswersOfM2(2, Wire::cut);
+
+    assertThat(found()).isEmpty();
+  }
+
+  @Test
+  void shouldCallASilentMemberPausedWhileItsHostAcknowledges() {
+    seconds(20, Wire::well, Wire::well);
+    secondsWithoutAnswersOfM2(2, Wire::well);
+
+    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
   }
 
   @Test
