@@ -86,6 +86,9 @@ class SidecarAlertTest {
               PATIENCE,
               () -> value(prometheus, LONG_STALL) && firing(prometheus).containsKey(ALERT));
         }
+      } catch (IOException late) {
+        JsonNode seen = servers.getFirst().query("etcd_probe_disk_stalls_total > 0 or up");
+        throw new AssertionError(seen + Files.readString(directory.resolve("sidecar.log")), late);
       } finally {
         group.limitWrites(disk.device(), 0);
       }
