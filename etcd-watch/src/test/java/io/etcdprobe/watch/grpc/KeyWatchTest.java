@@ -84,6 +84,7 @@ class KeyWatchTest {
 
   /** Runs a watch until enough was written, and writes until it ends. */
   private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
+    Await.until("the member has dropped the watch of the test before", () -> !isWatched());
     CompletableFuture<ReadResult<KeyActivity>> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(

@@ -13,9 +13,9 @@ public final class Await {
 
   public static void until(String what, BooleanSupplier condition) {
     long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
+    while (!condition.getAsBoolean()) {
+      assertThat(System.nanoTime() - deadline < 0).as(what).isTrue();
       LockSupport.parkNanos(5_000_000);
     }
-    assertThat(condition.getAsBoolean()).as(what).isTrue();
   }
 }
