@@ -150,19 +150,6 @@ class PathRuleTest {
     }
   }
 
-  private void secondsWithoutAnswersOfM2(int count, Consumer<Wire> m2) {
-    for (int i = 0; i < count; i++) {
-      m2.accept(toM2);
-      toM3.well();
-      List<PeerConnection> connections = new ArrayList<>();
-      toM2.all.forEach(stream -> connections.add(stream.connection()));
-      toM3.all.forEach(stream -> connections.add(stream.connection()));
-      leader.healthy(1).peers(new PeerReading(true, connections));
-      second.silent(ReadError.Kind.TIMEOUT, 1);
-      third.healthy(1);
-    }
-  }
-
   private ClusterWindow window() {
     return cluster(leader, second, third);
   }
@@ -199,7 +186,7 @@ class PathRuleTest {
   @Test
   void shouldCallACutCriticalBehindWhichAMemberIsMissed() {
     seconds(20, Wire::well, Wire::well);
-    secondsWithoutAnswersOfM2(3, Wire::cut);
+    silentSecond(3, Wire::cut);
 
     assertThat(found())
         .singleElement()
@@ -214,7 +201,7 @@ class PathRuleTest {
   @Test
   void shouldNotCallAMemberPausedWhileItsHostAcknowledgesNothing() {
     seconds(20, Wire::well, Wire::well);
-    secondsWithoutAnswersOfM2(2, Wire::cut);
+    silentSecond(2, Wire::cut);
 
     assertThat(found()).isEmpty();
   }
@@ -222,7 +209,7 @@ class PathRuleTest {
   @Test
   void shouldCallASilentMemberPausedWhileItsHostAcknowledges() {
     seconds(20, Wire::well, Wire::well);
-    secondsWithoutAnswersOfM2(2, Wire::well);
+    silentSecond(2, Wire::well);
 
     assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.CPU_STARVED);
   }
