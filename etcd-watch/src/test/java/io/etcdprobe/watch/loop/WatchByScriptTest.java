@@ -9,7 +9,6 @@ import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.member.MemberInfo;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole watch of three members that follow a script, by a clock that the test moves. */
 @Timeout(60)
-@HighPriority // Each of its many changes of thread would wait behind the commands of other tests.
 class WatchByScriptTest {
 
   private static final long MILLI = 1_000_000;
