@@ -18,7 +18,7 @@ public final class ScriptedClock implements SleepClock {
 
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** How long threads may take in real time before the test fails. */
+  /** How long a thread may run in real time without sleeping before the test fails. */
   private static final long PATIENCE_SECONDS = 30;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -31,6 +31,10 @@ public final class ScriptedClock implements SleepClock {
   private volatile Duration dayTimeError = Duration.ZERO;
   private long passed;
   private int awake;
+  private long wakeUps;
+
+  /** Threads that are due until then may run; -1 while the test lets no time pass. */
+  private long end = -1;
 
   private static final class Sleeper {
     private final Condition ready;
@@ -96,7 +100,10 @@ public final class ScriptedClock implements SleepClock {
     lock.lock();
     try {
       awake--;
-      changed.signalAll();
+      // Not by way of the test's thread: on a busy machine each switch waits for a processor.
+      if (awake == 0 && !wakeNext()) {
+        changed.signalAll();
+      }
     } finally {
       lock.unlock();
     }
@@ -173,23 +180,31 @@ public final class ScriptedClock implements SleepClock {
   public void run(long nanos) {
     lock.lock();
     try {
-      long end = passed + nanos;
-      while (true) {
+      end = passed + nanos;
+      do {
         awaitAllAsleep();
-        Map.Entry<Thread, Sleeper> next = next();
-        if (next == null || next.getValue().due > end) {
-          passed = end;
-          return;
-        }
-        passed = Math.max(passed, next.getValue().due);
-        sleepers.remove(next.getKey());
-        next.getValue().woken = true;
-        awake++;
-        next.getValue().ready.signal();
-      }
+      } while (wakeNext());
+      passed = end;
     } finally {
+      end = -1;
       lock.unlock();
     }
+  }
+
+  /** Wakes the thread that is due first. False if none is due until {@link #end}. */
+  private boolean wakeNext() {
+    Map.Entry<Thread, Sleeper> next = next();
+    if (next == null || next.getValue().due > end) {
+      return false;
+    }
+    Sleeper sleeper = next.getValue();
+    sleepers.remove(next.getKey());
+    passed = Math.max(passed, sleeper.due);
+    sleeper.woken = true;
+    awake++;
+    wakeUps++;
+    sleeper.ready.signal();
+    return true;
   }
 
   /** Lets time pass until the condition holds. Fails after {@code atMostNanos}. */
@@ -226,7 +241,8 @@ public final class ScriptedClock implements SleepClock {
   private void awaitAllAsleep() {
     try {
       while (awake > 0) {
-        if (!changed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        long before = wakeUps;
+        if (!changed.await(PATIENCE_SECONDS, TimeUnit.SECONDS) && wakeUps == before) {
           throw new AssertionError(awake + " threads run on and do not sleep");
         }
       }
