@@ -77,23 +77,8 @@ class FaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldGiveItsVerdictEvenIfAFileCannotBeWritten() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
     Path report = scratch.resolve("report.json");
-    List<String> full =
-        List.of(
-            "strace",
-            "-f",
-            // Stops the process at these calls alone, not at every one.
-            "--seccomp-bpf",
-            "-qq",
-            "-o",
-            "/dev/null",
-            "-P",
-            report.toString(),
-            "-e",
-            "trace=write",
-            "-e",
-            "inject=write:error=ENOSPC");
+    List<String> full = Strace.injectingAt(report, "write:error=ENOSPC");
     Result result =
         ProbeProcess.start(
                 scratch,
@@ -204,24 +189,13 @@ class FaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
     mountTmpfs("size=440m");
     ProbeProcess probe =
         ProbeProcess.start(
             scratch,
             // The run looks at the free space once a second. It learns it late, so a write fails
             // first.
-            List.of(
-                "strace",
-                "-f",
-                "--seccomp-bpf",
-                "-qq",
-                "-o",
-                "/dev/null",
-                "-e",
-                "trace=%fstatfs,%statfs",
-                "-e",
-                "inject=%fstatfs,%statfs:delay_exit=1500000"),
+            Strace.injecting("%fstatfs,%statfs:delay_exit=1500000"),
             "disk",
             "--rate=1000",
             "--duration=20s",

@@ -9,7 +9,6 @@ import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,20 +66,7 @@ class HangingDiskTest {
   private ProbeProcess start(String duration) throws IOException {
     return ProbeProcess.start(
         scratch,
-        List.of(
-            "strace",
-            "-f",
-            // Stops the process at these calls alone, not at every one.
-            "--seccomp-bpf",
-            "-qq",
-            "-o",
-            "/dev/null",
-            "-e",
-            "trace=fdatasync,unlinkat",
-            "-e",
-            "inject=fdatasync:delay_enter=16000000:when=8+",
-            "-e",
-            "inject=unlinkat:delay_enter=10000000"),
+        Strace.injecting("fdatasync:delay_enter=16000000:when=8+", "unlinkat:delay_enter=10000000"),
         "disk",
         "--warmup=0s",
         duration,

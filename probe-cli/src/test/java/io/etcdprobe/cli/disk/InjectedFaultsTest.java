@@ -1,7 +1,6 @@
 package io.etcdprobe.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
@@ -113,7 +112,6 @@ class InjectedFaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldFailADiskThatIsFarTooSlowAsSoonAsThatIsCertain() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
     Result result = strace("fdatasync:delay_enter=200000").await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
@@ -147,7 +145,6 @@ class InjectedFaultsTest {
   @FullTier("a disk that is played in real time")
   @Test
   void shouldEndAtOnceWhenItIsAskedTwiceEvenIfTheDiskHangs() throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
     ProbeProcess probe = strace("fdatasync:delay_enter=30000000:when=8+");
     probe.until("files", () -> FaultsTest.writing(directory));
     probe.signal("INT");
@@ -224,22 +221,9 @@ class InjectedFaultsTest {
   }
 
   private ProbeProcess strace(String injection, String... arguments) throws IOException {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
-    String call = injection.substring(0, injection.indexOf(':'));
     return ProbeProcess.start(
         scratch,
-        List.of(
-            "strace",
-            "-f",
-            // Stops the process at these calls alone, not at every one.
-            "--seccomp-bpf",
-            "-qq",
-            "-o",
-            "/dev/null",
-            "-e",
-            "trace=" + call,
-            "-e",
-            "inject=" + injection),
+        Strace.injecting(injection),
         Stream.concat(Stream.of("disk"), Arrays.stream(arguments)).toArray(String[]::new));
   }
 }
