@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Many clusters of three members that follow a script, by a clock that the test moves. */
-@Timeout(120)
+@Timeout(ScriptedClock.TEST_SECONDS)
 class FleetTest {
 
   private static final long SECOND = 1_000_000_000L;

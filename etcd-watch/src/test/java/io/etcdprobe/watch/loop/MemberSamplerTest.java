@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(ScriptedClock.TEST_SECONDS)
 class MemberSamplerTest {
 
   private static final long MINUTE = 60_000_000_000L;

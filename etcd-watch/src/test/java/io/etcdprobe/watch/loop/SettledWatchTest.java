@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a watch with one verdict may end, as {@code watch --once} does. */
-@Timeout(60)
+@Timeout(ScriptedClock.TEST_SECONDS)
 class SettledWatchTest {
 
   private static final Duration LONGEST = Duration.ofSeconds(10);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole watch of three members that follow a script, by a clock that the test moves. */
-@Timeout(60)
+@Timeout(ScriptedClock.TEST_SECONDS)
 class WatchByScriptTest {
 
   private static final long MILLI = 1_000_000;

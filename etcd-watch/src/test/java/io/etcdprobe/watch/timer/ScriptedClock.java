@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptedClock implements SleepClock {
 
+  /**
+   * The timeout for a test with this clock. It ends a hang and is no limit of speed: beside the
+   * commands of other tests, a second of work may take a minute.
+   */
+  public static final long TEST_SECONDS = 300;
+
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
   /** How long a thread may run in real time without sleeping before the test fails. */
