@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,9 @@ class SidecarAlertTest {
 
   private static final int DISK_MIB = 300;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** The kernel's weight for nice -18, which the members of other tests have. */
+  private static final int CPU_SHARES = 56_483;
 
   /** A single member has no leadership to lose, so this is all that a long stall costs it. */
   private static final String ALERT = "EtcdProbeDiskStallDelaysHeartbeats";
@@ -65,6 +69,7 @@ class SidecarAlertTest {
       LoopDisk disk =
           cleanup.own(new LoopDisk(scratch.directory(), "m1", LoopDisk.FileSystem.EXT4, DISK_MIB));
       Group group = cleanup.own(new Group(scratch.name(), "m1"));
+      group.setWeightOfRun(CPU_SHARES);
       Member member = startMember(cleanup, scratch, disk, group);
       int port = FreePorts.one();
       startSidecar(cleanup, program, directory, member, port);
@@ -73,8 +78,9 @@ class SidecarAlertTest {
         servers.add(cleanup.own(scraping(release, directory, port)));
       }
       for (PrometheusServer prometheus : servers) {
-        prometheus.await(
-            PATIENCE,
+        await(
+            prometheus,
+            directory,
             () -> value(prometheus, "sum_over_time(etcd_probe_disk_samples_total[1m]) > 3"));
         assertThat(value(prometheus, LONG_STALL)).as("before the fault").isFalse();
       }
@@ -82,13 +88,11 @@ class SidecarAlertTest {
       group.limitWrites(disk.device(), 1);
       try {
         for (PrometheusServer prometheus : servers) {
-          prometheus.await(
-              PATIENCE,
+          await(
+              prometheus,
+              directory,
               () -> value(prometheus, LONG_STALL) && firing(prometheus).containsKey(ALERT));
         }
-      } catch (IOException late) {
-        JsonNode seen = servers.getFirst().query("etcd_probe_disk_stalls_total > 0 or up");
-        throw new AssertionError(seen + Files.readString(directory.resolve("sidecar.log")), late);
       } finally {
         group.limitWrites(disk.device(), 0);
       }
@@ -103,6 +107,24 @@ class SidecarAlertTest {
             .contains("took longer than two heartbeat intervals")
             .doesNotContain("unknown");
       }
+    }
+  }
+
+  /**
+   * Waits for a condition. A failure shows the stalls, the scrape's state and the sidecar's log.
+   */
+  private static void await(PrometheusServer prometheus, Path directory, BooleanSupplier holds)
+      throws IOException, InterruptedException {
+    try {
+      prometheus.await(PATIENCE, holds);
+    } catch (IOException late) {
+      throw new AssertionError(
+          "%s%n%s%n%s"
+              .formatted(
+                  prometheus.query("etcd_probe_disk_stalls_total > 0"),
+                  prometheus.answer("/api/v1/targets").findValuesAsText("lastError"),
+                  Files.readString(directory.resolve("sidecar.log"))),
+          late);
     }
   }
 
