@@ -60,9 +60,17 @@ class PathsTest {
   @Test
   void shouldNameEachFaultWithItsDirectionAndBlameNothingElse() throws Exception {
     List<Play> plays = System.getenv(ALL) == null ? Plays.few() : Plays.all();
+
+    assertThat(plays).hasSizeGreaterThanOrEqualTo(8);
+    assertThat(wrong(plays.stream().filter(play -> !play.alone).toList(), AT_A_TIME)).isEmpty();
+    assertThat(wrong(plays.stream().filter(play -> play.alone).toList(), 1)).isEmpty();
+  }
+
+  /** Plays them, and returns the complaints by the name of the play. */
+  private static Map<String, List<String>> wrong(List<Play> plays, int atATime) throws Exception {
     Map<String, List<String>> wrong = new ConcurrentHashMap<>();
     List<Future<?>> running = new ArrayList<>();
-    try (ExecutorService stage = Executors.newFixedThreadPool(AT_A_TIME)) {
+    try (ExecutorService stage = Executors.newFixedThreadPool(atATime)) {
       for (Play play : plays) {
         running.add(
             stage.submit(
@@ -78,9 +86,7 @@ class PathsTest {
         one.get();
       }
     }
-
-    assertThat(plays).hasSizeGreaterThanOrEqualTo(8);
-    assertThat(wrong).isEmpty();
+    return wrong;
   }
 
   private static JsonNode play(Play play) throws Exception {
@@ -162,21 +168,20 @@ class PathsTest {
     List<String> complaints = new ArrayList<>();
     List<JsonNode> named = new ArrayList<>();
     for (Play.Expected expected : play.expected) {
-      boolean found = false;
+      List<JsonNode> seen = new ArrayList<>();
       for (JsonNode pair : report.at("/pairs")) {
         for (JsonNode check : pair.at("/checks")) {
           if (pair.at("/from").asText().equals(expected.from())
               && pair.at("/to").asText().equals(expected.to())
-              && check.at("/name").asText().equals(expected.check())
-              && List.of(expected.status().split("\\|")).contains(check.at("/status").asText())
-              && expected.reason().matcher(check.at("/reason").asText()).find()) {
-            found = true;
-            named.add(check);
+              && check.at("/name").asText().equals(expected.check())) {
+            seen.add(check);
           }
         }
       }
-      if (!found) {
-        complaints.add("not found: " + expected);
+      List<JsonNode> found = seen.stream().filter(expected::matches).toList();
+      named.addAll(found);
+      if (found.isEmpty()) {
+        complaints.add("not found: " + expected + " in " + seen);
       }
     }
     for (JsonNode pair : report.at("/pairs")) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.examples.path;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +17,14 @@ final class Play {
    * @param status its status
    * @param reason found in its reason
    */
-  record Expected(String from, String to, String check, String status, Pattern reason) {}
+  record Expected(String from, String to, String check, String status, Pattern reason) {
+
+    /** Whether a check of the report has this status and reason. */
+    boolean matches(JsonNode result) {
+      return List.of(status.split("\\|")).contains(result.at("/status").asText())
+          && reason.matcher(result.at("/reason").asText()).find();
+    }
+  }
 
   final String name;
   final List<String> lines = new ArrayList<>();
@@ -24,6 +32,7 @@ final class Play {
   final List<String> touched = new ArrayList<>();
   String members = "a=10.99.1.2,b=10.99.2.2";
   String flapping = "";
+  boolean alone;
   List<String> options = List.of("--duration=4s");
 
   private Play(String name) {
@@ -54,6 +63,12 @@ final class Play {
   /** A rule that holds for 0.7 s of each 3 s. */
   Play flapping(String rule) {
     flapping = rule;
+    return this;
+  }
+
+  /** Nothing else is played meanwhile: on a busy host the check would be inconclusive. */
+  Play alone() {
+    alone = true;
     return this;
   }
 

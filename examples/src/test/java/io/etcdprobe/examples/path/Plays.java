@@ -95,6 +95,7 @@ final class Plays {
             .expect("a", "b", "bandwidth", "fail", "^[89]\\.?\\d* MB/s there")
             .expect("b", "a", "bandwidth", "fail", "[89]\\.?\\d* MB/s back"),
         Play.of("a link of 400 Mbit/s to a")
+            .alone()
             .router("tc qdisc add dev toa root tbf rate 400mbit burst 256k latency 50ms")
             .expect("a", "b", "bandwidth", "warn", "there, [34]\\d(\\.\\d)? MB/s back")
             .expect("b", "a", "bandwidth", "warn", "^[34]\\d(\\.\\d)? MB/s there"),
