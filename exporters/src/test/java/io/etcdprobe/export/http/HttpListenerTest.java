@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -304,14 +305,25 @@ class HttpListenerTest {
   void shouldBreakOffTheOldestUnfinishedRequestForANewOne() throws Exception {
     try (HttpListener small = limited(new ServerLimits(2, 32, 1 << 20));
         Socket oldest = saying(small, "GET /metrics HT");
-        Socket newest = saying(small, "GET /metrics HT")) {
-      assertThat(Listeners.get(small, "/metrics").statusCode()).isEqualTo(200);
+        Socket newest = saying(small, "GET /metrics HT");
+        // It stays open: the server would take its end for one more request.
+        Socket whole = saying(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
+      assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 
-      assertThat(oldest.getInputStream().read()).as("the oldest").isEqualTo(-1);
+      assertThat(brokenOff(oldest)).as("the oldest").isTrue();
       newest
           .getOutputStream()
           .write("TP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       assertThat(newest.getInputStream().read()).as("the newest").isEqualTo('H');
+    }
+  }
+
+  /** The connection is reset if the server closes it before it has read what was sent. */
+  private static boolean brokenOff(Socket socket) throws IOException {
+    try {
+      return socket.getInputStream().read() == -1;
+    } catch (SocketException reset) {
+      return true;
     }
   }
 
