@@ -58,7 +58,7 @@ final class Collisions {
     int warmup = given.number("warmup", 300, 1);
     int rate = given.number("rate", 500, 1);
     int size = given.number("size", 512, 1);
-    String program = SidecarProcess.program(given.text("probe", "./etcd-probe"));
+    String program = SidecarProcess.program(given.probe());
     String missing = TraceFs.missing(EVENTS);
     if (!missing.isEmpty()) {
       throw new IllegalArgumentException("collisions needs the kernel's account: " + missing);

@@ -43,7 +43,7 @@ final class SizeAndStart {
     Path directory = given.directory();
     int starts = given.number("starts", 40, 1);
     String root = System.getProperty("bench.etcd-probe");
-    String ours = given.text("probe", root);
+    String ours = given.probe();
     String theirs = given.text("against", "");
     Output out = new Output(given.flag("json"), Host.describe(directory));
     out.table(sizes(Path.of(root).resolveSibling("probe-cli/target")));

@@ -69,7 +69,7 @@ final class Disturbance {
     int rate = given.number("rate", 500, 1);
     int size = given.number("size", 512, 1);
     List<String> programs =
-        Arrays.stream(given.text("probe", "./etcd-probe").split(",", -1))
+        Arrays.stream(given.probe().split(",", -1))
             .map(SidecarProcess::program)
             .distinct()
             .toList();

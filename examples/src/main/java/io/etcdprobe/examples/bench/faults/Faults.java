@@ -79,7 +79,7 @@ final class Faults {
           new Arguments(arguments, Set.of("seconds", "pause", "probe"), Set.of("json"));
       int seconds = given.number("seconds", 20, 5);
       int pause = given.number("pause", 600, 1);
-      String program = SidecarProcess.program(given.text("probe", "./etcd-probe"));
+      String program = SidecarProcess.program(given.probe());
       Output out =
           new Output(
               given.flag("json"), Host.describe(given.directory()) + ", " + EtcdBuild.onPath());

@@ -60,6 +60,11 @@ public final class Arguments {
     return options.getOrDefault(name, otherwise);
   }
 
+  /** The command to measure: {@code --probe}, or else this clone's {@code etcd-probe}. */
+  public String probe() {
+    return text("probe", System.getProperty("bench.etcd-probe", "./etcd-probe"));
+  }
+
   /** A number, at least {@code least}. */
   public int number(String name, int otherwise, int least) {
     return parse(name, options.getOrDefault(name, Integer.toString(otherwise)), least);

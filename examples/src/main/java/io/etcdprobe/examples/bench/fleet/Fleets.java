@@ -61,7 +61,7 @@ final class Fleets {
     this.cleanup = cleanup;
     this.scratch = scratch;
     this.clusters = given.number("clusters", 333, 1);
-    this.probe = given.text("probe", System.getProperty("bench.etcd-probe", "./etcd-probe"));
+    this.probe = given.probe();
     this.members =
         cleanup.own(
             new ReplayedMembers(

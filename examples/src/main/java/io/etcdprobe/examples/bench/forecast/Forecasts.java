@@ -63,7 +63,7 @@ final class Forecasts {
     Output out = new Output(given.flag("json"), Host.describe(directory) + ", " + version);
     for (ForecastSetting setting : settings) {
       out.progress(setting.name() + ": " + setting.stalls());
-      String probe = System.getProperty("bench.etcd-probe", "etcd-probe");
+      String probe = given.probe();
       Trial.Result result =
           new Trial(setting, directory, etcd, probe, 1000L * seed).run(probeSeconds, seconds);
       JsonNode forecast = result.forecast();

@@ -52,7 +52,7 @@ final class IopingRatio {
     int count = given.number("count", 1000, 10);
     int silent = given.number("silent", 20_000, 0);
     int starts = given.number("starts", 15, 0);
-    List<String> ours = List.of(given.text("probe", "./etcd-probe"), "ioping");
+    List<String> ours = List.of(given.probe(), "ioping");
     List<String> theirs = List.of("ioping");
     Output out = new Output(given.flag("json"), Host.describe(directory));
     try (Cleanup cleanup = new Cleanup("bench")) {

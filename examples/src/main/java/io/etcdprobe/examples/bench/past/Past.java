@@ -88,7 +88,7 @@ final class Past {
   private static void run(Arguments given) throws Exception {
     Path directory = given.directory();
     int rounds = given.number("rounds", 3, 1);
-    String probe = given.text("probe", System.getProperty("bench.etcd-probe", "./etcd-probe"));
+    String probe = given.probe();
     Output out = new Output(given.flag("json"), Host.describe(directory));
     try (Cleanup cleanup = new Cleanup("bench")) {
       Path scratch = Files.createTempDirectory(directory, "etcd-probe-bench");

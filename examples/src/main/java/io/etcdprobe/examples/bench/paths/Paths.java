@@ -50,19 +50,21 @@ public final class Paths {
 
   /** See {@code examples/bench/README.md}. */
   public static void main(String[] arguments) throws Exception {
-    Arguments given =
-        new Arguments(arguments, Set.of("rounds", "seconds", "delay", "probe"), Set.of("json"));
+    try {
+      run(new Arguments(arguments, Set.of("rounds", "seconds", "delay", "probe"), Set.of("json")));
+    } catch (IllegalArgumentException usage) {
+      System.err.println("bench: " + usage.getMessage());
+      System.exit(2);
+    }
+  }
+
+  private static void run(Arguments given) throws Exception {
     int rounds = given.number("rounds", 10, 1);
     Output out = new Output(given.flag("json"), Host.describe(Path.of("/tmp")));
     try (Cleanup cleanup = new Cleanup("bench")) {
       Path folder = cleanup.directoryIn(Path.of("/tmp"));
       Namespaces net = cleanup.own(new Namespaces());
-      Paths paths =
-          new Paths(
-              net,
-              folder,
-              given.text("probe", System.getProperty("bench.etcd-probe")),
-              given.number("seconds", 10, 5));
+      Paths paths = new Paths(net, folder, given.probe(), given.number("seconds", 10, 5));
       int delay = given.number("delay", 0, 0);
       if (delay > 0) {
         paths.lengthen(delay);

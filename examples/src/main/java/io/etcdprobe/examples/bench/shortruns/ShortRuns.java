@@ -84,7 +84,7 @@ final class ShortRuns {
   private static void run(Arguments given) throws Exception {
     Path directory = given.directory();
     int atOnce = given.number("at-once", 1, 1);
-    String probe = System.getProperty("bench.etcd-probe", "etcd-probe");
+    String probe = given.probe();
     Output out = new Output(given.flag("json"), Host.describe(directory));
     Table table = new Table("verdicts", "disk", "short run", "s", "full run", "s in full");
     List<Setting> settings = settings();
