@@ -7,26 +7,26 @@ import java.util.concurrent.Future;
 final class CallTimeout implements AutoCloseable {
 
   private final Connection connection;
-  private final Future<?> bite;
-  private volatile boolean bitten;
+  private final Future<?> expiry;
+  private volatile boolean expired;
 
   CallTimeout(Connection connection, long nanosLeft) {
     this.connection = connection;
-    this.bite = Timer.after(nanosLeft, this::bite);
+    this.expiry = Timer.after(nanosLeft, this::expire);
   }
 
-  private void bite() {
-    bitten = true;
+  private void expire() {
+    expired = true;
     connection.close();
   }
 
   /** Whether the time ran out and the connection was closed. */
-  boolean bitten() {
-    return bitten;
+  boolean expired() {
+    return expired;
   }
 
   @Override
   public void close() {
-    bite.cancel(false);
+    expiry.cancel(false);
   }
 }

@@ -210,10 +210,10 @@ public final class MemberHttp implements AutoCloseable {
     } catch (SourceException gone) {
       return false;
     }
-    try (CallTimeout watchdog = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
       connection.offerHttp2();
       connection.shakeHands(endpoint.host(), endpoint.port());
-      return connection.greetsInHttp2() && !watchdog.bitten();
+      return connection.greetsInHttp2() && !limit.expired();
     } catch (IOException refused) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -281,7 +281,7 @@ public final class MemberHttp implements AutoCloseable {
   private <T> T exchange(
       Connection connection, boolean fresh, String path, Reading<T> reading, long deadline)
       throws SourceException, InterruptedException, ClosedMeanwhileException {
-    try (CallTimeout watchdog = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
       try {
         if (fresh) {
           connection.shakeHands(endpoint.host(), endpoint.port());
@@ -291,10 +291,10 @@ public final class MemberHttp implements AutoCloseable {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
-        if (!watchdog.bitten() && !fresh && connection.stage() == Stage.ASKED) {
+        if (!limit.expired() && !fresh && connection.stage() == Stage.ASKED) {
           throw new ClosedMeanwhileException();
         }
-        throw watchdog.bitten() ? late(connection, failure) : fault(connection, failure);
+        throw limit.expired() ? late(connection, failure) : fault(connection, failure);
       } finally {
         connections.giveBack(connection);
       }
