@@ -20,6 +20,7 @@ import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.fleet.FleetReport;
@@ -233,12 +234,27 @@ public final class WatchCommand extends ProbeCommand {
     }
   }
 
-  /** A member whose first requests are still under way may hang, so the cluster is not OK yet. */
-  private static void checkComplete(WatchReport report) throws ProbeException {
+  /**
+   * Refuses an OK that comes too early. A member whose first requests are still under way may hang.
+   * A voter that has not started is a finding only after some seconds.
+   */
+  static void checkComplete(WatchReport report) throws ProbeException {
+    if (report.status() != WatchStatus.OK) {
+      return;
+    }
     for (MemberReport member : report.members()) {
-      if (report.status() == WatchStatus.OK && !member.reachable() && member.troubles().isEmpty()) {
+      if (!member.reachable() && member.troubles().isEmpty()) {
         throw new ProbeException(
             "no verdict: %s has neither answered nor timed out yet; give a longer --for or a shorter --timeout"
+                .formatted(member.name()));
+      }
+    }
+    for (UnwatchedMember member : report.unwatched()) {
+      if (member.kind() == UnwatchedMember.Kind.NEVER_STARTED
+          && !member.learner()
+          && report.findings().stream().noneMatch(found -> found.member().equals(member.name()))) {
+        throw new ProbeException(
+            "no verdict: %s was added and has not started yet; give a longer --for"
                 .formatted(member.name()));
       }
     }
