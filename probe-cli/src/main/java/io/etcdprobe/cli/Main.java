@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.StopSignals;
@@ -31,6 +32,7 @@ public final class Main {
       StopSignals.handleStart();
     }
     leaveNoMemoryInCoreDumps();
+    Deadline.mayEndProcess();
     // A PrintStream hides why it cannot write.
     OutputStream raw = new FileOutputStream(FileDescriptor.out);
     int status;

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Marks a test class that asks real members from its own process, or starts commands with limits of
@@ -19,17 +20,27 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 public @interface HighPriority {
 
+  /**
+   * Whether its tests must see something within a few seconds. Then it also runs before the
+   * commands of other tests. That helps only as long as few classes ask for it.
+   */
+  boolean timed() default false;
+
   /** Raises the priority, and takes it back. */
   final class Extension implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
-      Priority.own(true);
+      boolean timed =
+          AnnotationSupport.findAnnotation(context.getTestClass(), HighPriority.class)
+              .map(HighPriority::timed)
+              .orElse(false);
+      Priority.own(timed ? Priority.TIMED : Priority.COMMAND);
     }
 
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
-      Priority.own(false);
+      Priority.own(0);
     }
   }
 }

@@ -16,18 +16,22 @@ public final class Priority {
       Boolean.getBoolean("test.priority") && "root".equals(System.getProperty("user.name"));
 
   /** Nice values. Each step of five gives three times the share (sched(7)). */
-  private static final int COMMAND = -8;
+  static final int COMMAND = -8;
 
+  static final int TIMED = -13;
   private static final int HIGHEST = -18;
+
+  /** The nice value of this process. */
+  private static volatile int own;
 
   private Priority() {}
 
-  /** Gives this process the priority of a command, or takes it back. */
-  static void own(boolean high) throws IOException, InterruptedException {
+  /** Gives this process a nice value; 0 takes a higher priority back. */
+  static void own(int nice) throws IOException, InterruptedException {
+    own = nice;
     if (RAISED) {
       String threads = "$(ls /proc/" + ProcessHandle.current().pid() + "/task)";
-      new ProcessBuilder(
-              "sh", "-c", "renice " + (high ? COMMAND : 0) + " " + threads + " >/dev/null 2>&1")
+      new ProcessBuilder("sh", "-c", "renice " + nice + " " + threads + " >/dev/null 2>&1")
           .start()
           .waitFor();
     }
@@ -35,7 +39,7 @@ public final class Priority {
 
   /** The same command with a higher priority, if that is allowed. It keeps its process id. */
   public static List<String> raised(List<String> command) {
-    return with(COMMAND, command);
+    return with(Math.min(COMMAND, own), command);
   }
 
   /** The same for a member, or for a command that has a deadline of its own. */

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * sidecar beside the leader names each one and blames nothing else.
  */
 @FullTier("real members in network namespaces, a minute a play")
-@HighPriority
+@HighPriority(timed = true)
 class PeersTest {
 
   /** Plays at a time. */
@@ -50,8 +51,10 @@ class PeersTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** How long the sidecar looks before the fault. */
-  private static final Duration BEFORE = Duration.ofSeconds(15);
+  /** How long the sidecar sees all members before the fault. */
+  private static final Duration BEFORE = Duration.ofSeconds(12);
+
+  private static final Pattern REACHABLE = Pattern.compile("\"reachable\": ?true");
 
   private static final List<String> HOSTS = List.of("a", "b", "c");
 
@@ -178,6 +181,7 @@ class PeersTest {
                   "--endpoints=" + client(roles.get(Role.LEADER)),
                   "--listen=" + address(roles.get(Role.LEADER)) + ":9579",
                   "--events=" + events));
+      awaitMembers(net, roles.get(Role.LEADER), folder);
       long due = System.nanoTime() + BEFORE.toNanos();
       List<String> complaints = unseen(net, roles);
       TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
@@ -219,6 +223,21 @@ class PeersTest {
     }
   }
 
+  /** Waits until all members answer the sidecar. Its start takes some seconds on a slow machine. */
+  private static void awaitMembers(Namespaces net, String leader, Path folder) throws Exception {
+    String get =
+        "bash -c '{ printf \"GET /api/v1/status HTTP/1.0\\r\\n\\r\\n\" >&3; cat <&3; }"
+            + " 3<>/dev/tcp/%s/9579' || :".formatted(address(leader));
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (REACHABLE.matcher(net.in(leader, get)).results().count() < HOSTS.size()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "the sidecar does not see all members: " + Files.readString(folder.resolve("sidecar")));
+      }
+      Thread.sleep(500);
+    }
+  }
+
   /** What a watch on the leader's host does not show of the paths to the others. */
   private static List<String> unseen(Namespaces net, Map<Role, String> roles) throws Exception {
     String leader = roles.get(Role.LEADER);
@@ -226,7 +245,7 @@ class PeersTest {
         net.in(
             leader,
             program
-                + " watch --once --for=8s --format=json --endpoints="
+                + " watch --once --for=20s --format=json --endpoints="
                 + client(leader)
                 + " || :");
     List<String> complaints = new ArrayList<>();

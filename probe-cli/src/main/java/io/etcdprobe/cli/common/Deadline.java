@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /**
  * The time that node-problem-detector gives. After 5 s it kills a check, and the condition then
  * contains nothing of what the check knew. So the command is asked to stop before, and if it does
- * not, the process ends with what is known. Other formats have no deadline.
+ * not, the process ends with what is known. Other formats have no deadline, and nor has a command
+ * that runs within another program's process.
  */
 public final class Deadline implements AutoCloseable {
 
@@ -32,6 +33,8 @@ public final class Deadline implements AutoCloseable {
   /** How long a result may take to be printed, and the command to end after it. */
   private static final long REST_MILLIS = 300;
 
+  private static volatile boolean ownProcess;
+
   private final OutputAudience outputAudience;
   private final Runnable stop;
   private final Supplier<CheckResult> lastWord;
@@ -45,6 +48,11 @@ public final class Deadline implements AutoCloseable {
     thread = Thread.ofPlatform().daemon().name("deadline").unstarted(this::expire);
   }
 
+  /** Records that the process exists for the command alone, so that a deadline may end it. */
+  public static void mayEndProcess() {
+    ownProcess = true;
+  }
+
   /**
    * Lets the time run, if the format has one.
    *
@@ -54,7 +62,7 @@ public final class Deadline implements AutoCloseable {
    */
   public static Deadline start(Format format, Runnable stop, Supplier<CheckResult> lastWord) {
     Deadline deadline = new Deadline(new OutputAudience(format), stop, lastWord);
-    if (format == Format.npd) {
+    if (format == Format.npd && ownProcess) {
       deadline.thread.start();
     }
     return deadline;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code watch} on the kinds of clusters that people run, where not every member can be asked. */
 @FullTier("one cluster for each kind and each build of etcd")
-@HighPriority
+@HighPriority(timed = true)
 class ClusterKindsTest {
 
   @TempDir Path scratch;
@@ -61,9 +61,15 @@ class ClusterKindsTest {
     try (EtcdCluster cluster = new EtcdCluster(data, 3, "--strict-reconfig-check=false")) {
       cluster.member(0).ctl("member", "add", "u4", "--peer-urls=http://127.0.0.1:1");
 
-      Result result = watch(cluster.url(0), "--for=8s");
+      ProbeProcess watch =
+          ProbeProcess.start(
+              scratch, List.of(), "watch", "--format=json", "--endpoints=" + cluster.url(0));
+      watch.until("the warning", () -> watch.printed().contains("no member is left to spare"));
+      watch.signal("TERM");
+      Result result = watch.await();
 
-      JsonNode report = report(result);
+      JsonNode report = new ObjectMapper().readTree(result.out().lines().toList().getLast());
+      assertThat(result.err()).isEmpty();
       assertThat(result.status()).as(result.out()).isEqualTo(1);
       assertThat(report.at("/cluster/size").asInt()).isEqualTo(4);
       assertThat(report.at("/cluster/quorum").asInt()).isEqualTo(3);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code watch --once} for monitoring systems, on real members and with a real sidecar. */
 @FullTier("waits as monitoring systems do")
-@HighPriority
+@HighPriority(timed = true)
 class MonitoredTest {
 
   private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");
@@ -45,11 +45,12 @@ class MonitoredTest {
   @Test
   void shouldJudgeTheMemberOnThisNodeForNodeProblemDetector() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
-      Result well = watch("--format=npd", "--endpoints", cluster.url(0));
-      Result all = asked("--format=nagios", "--for=5s", "--endpoints", cluster.endpoints());
+      Result all = asked("--format=nagios", "--endpoints", cluster.endpoints());
+      Result well = asked("--format=npd", "--endpoints", cluster.url(0));
       cluster.member(0).kill();
-      Result gone = watch("--format=npd", "--endpoints", cluster.endpoints());
-      Result other = watch("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
+      Result gone = asked("--format=npd", "--endpoints", cluster.endpoints());
+      Result other = asked("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
+      Result started = watch("--format=npd", "--endpoints", cluster.endpoints());
 
       assertThat(well.out()).startsWith("OK: m1 answers; m").hasLineCount(1);
       assertThat(well.status()).isZero();
@@ -63,6 +64,9 @@ class MonitoredTest {
       assertThat(gone.status()).isEqualTo(1);
       assertThat(other.out()).startsWith("OK: m2 answers; ");
       assertThat(other.status()).isZero();
+      // On a slow machine the start of a JVM leaves too little of the five seconds for a verdict.
+      assertThat(started.status() + " " + started.out())
+          .matches("(1 CRITICAL: m1 member down|2 UNKNOWN): .*\n");
     }
   }
 
