@@ -193,7 +193,34 @@ final class ProcessorTimeRule implements MemberRule {
   }
 
   private static long[] lateness(MemberWindow member, ClusterWindow cluster, long window) {
-    return lateness(member, cluster.nowNanos() - window, cluster.nowNanos());
+    long age = Math.min(window, comparableNanos(member, cluster));
+    return age < 0 ? new long[0] : lateness(member, cluster.nowNanos() - age, cluster.nowNanos());
+  }
+
+  /**
+   * For how long its answers can be compared: since another member that still answers first did.
+   * The member at a given endpoint is asked before the others are known. The prober is starting
+   * then, and is late itself.
+   *
+   * @return negative if no other member has answered lately
+   */
+  private static long comparableNanos(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    long longest = -1;
+    for (MemberWindow other : cluster.members()) {
+      long first = -1;
+      boolean lately = false;
+      for (ReadResult<RaftReading> outcome : other.raft()) {
+        if (outcome.ok()) {
+          first = Math.max(first, now - outcome.startNanos());
+          lately |= now - outcome.endNanos() <= LONGER_WINDOW_NANOS;
+        }
+      }
+      if (lately && !other.is(member)) {
+        longest = Math.max(longest, first);
+      }
+    }
+    return longest;
   }
 
   private static long[] latelyLate(MemberWindow member, ClusterWindow cluster) {
@@ -216,9 +243,7 @@ final class ProcessorTimeRule implements MemberRule {
   /** Whether its median answer is late and those of the other members are not. */
   static boolean lateAlways(MemberWindow member, ClusterWindow cluster) {
     long[] own = latelyLate(member, cluster);
-    if (own.length < ENOUGH
-        || median(own) < Math.max(LATE_NANOS, best(member))
-        || cluster.members().size() < 2) {
+    if (own.length < ENOUGH || median(own) < Math.max(LATE_NANOS, best(member))) {
       return false;
     }
     for (MemberWindow other : cluster.members()) {
@@ -275,7 +300,7 @@ final class ProcessorTimeRule implements MemberRule {
   }
 
   private static boolean lateAtTimes(MemberWindow member, ClusterWindow cluster) {
-    if (cluster.members().size() < 2 || cluster.ownDelayNanos() >= VERY_LATE_NANOS) {
+    if (cluster.ownDelayNanos() >= VERY_LATE_NANOS) {
       return false;
     }
     for (MemberWindow other : cluster.members()) {
