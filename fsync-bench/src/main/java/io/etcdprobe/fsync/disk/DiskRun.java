@@ -201,7 +201,7 @@ public final class DiskRun implements AutoCloseable {
       throws ProbeException, InterruptedException {
     Workload workload = opened == null ? Workload.failed(PosixException.closed("it")) : opened;
     try (NoiseMonitor noise = NoiseMonitor.start(target, options.timing().heartbeatNanos());
-        SpaceWatch space = new SpaceWatch(workspace::volume, this::stop)) {
+        SpaceWatch space = new SpaceWatch(workspace, this::stop)) {
       MeasuredRun running = new MeasuredRun(options, workload, grace, noise, observer);
       measurement = running;
       if (stopped) {
@@ -221,6 +221,11 @@ public final class DiskRun implements AutoCloseable {
         // The space of our own files, once they are removed, would hide that the volume was full.
         atEnd = volume();
         workload.writer().close();
+      }
+      PosixException removal = space.removal();
+      if (removal != null) {
+        throw DiskFault.cannotMeasure(
+            removal, options.directory(), running.loop.proposals(), atEnd);
       }
       String shortage = space.shortage();
       if (shortage != null) {

@@ -1,36 +1,35 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
 import io.etcdprobe.fsync.probe.SpaceGuard;
+import io.etcdprobe.fsync.workspace.Workspace;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a run if other processes fill the volume: the last free space is reserved for etcd ({@link
- * SpaceGuard}). Runs on a separate thread, as a hanging disk may block it.
+ * SpaceGuard}). It also ends a run whose files were removed. Runs on a separate thread, as a
+ * hanging disk may block it.
  */
 final class SpaceWatch implements AutoCloseable {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** Reads the state of the volume. */
-  interface Source {
-    Volume volume() throws PosixException;
-  }
-
-  private final Source source;
+  private final Workspace workspace;
   private final Runnable stop;
   private final Thread thread;
   private volatile @Nullable String shortage;
+  private volatile @Nullable PosixException removal;
 
   /**
    * Starts the checks.
    *
    * @param stop ends the run; called once, on another thread
    */
-  SpaceWatch(Source source, Runnable stop) {
-    this.source = source;
+  SpaceWatch(Workspace workspace, Runnable stop) {
+    this.workspace = workspace;
     this.stop = stop;
     this.thread = Thread.ofPlatform().daemon().name("disk-space").start(this::watch);
   }
@@ -39,7 +38,8 @@ final class SpaceWatch implements AutoCloseable {
     try {
       while (shortage == null) {
         Thread.sleep(CHECK_INTERVAL);
-        Volume volume = source.volume();
+        workspace.requirePresent();
+        Volume volume = workspace.volume();
         long kept = SpaceGuard.keptBytes(volume.sizeBytes());
         if (volume.isKnown() && volume.freeBytes() < kept) {
           shortage =
@@ -51,9 +51,20 @@ final class SpaceWatch implements AutoCloseable {
           stop.run();
         }
       }
-    } catch (PosixException | InterruptedException ended) {
-      // A volume that is gone fails the writes, too.
+    } catch (PosixException failed) {
+      // Any other error of the volume fails the writes, too.
+      if (failed.errno() == Errno.ENOENT) {
+        removal = failed;
+        stop.run();
+      }
+    } catch (InterruptedException ended) {
+      // The run is over.
     }
+  }
+
+  /** The error that showed that the run's files were removed; null if they were not. */
+  @Nullable PosixException removal() {
+    return removal;
   }
 
   /** The reason why the run was ended, for the user; null if there was enough space. */

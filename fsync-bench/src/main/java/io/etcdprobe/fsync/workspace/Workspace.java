@@ -249,6 +249,15 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
+  /**
+   * Checks that the workspace still exists. Writes to its open files succeed after a removal too.
+   *
+   * @throws PosixException with ENOENT if it was removed
+   */
+  public void requirePresent() throws PosixException {
+    parent.status(name);
+  }
+
   /** The workspace's name in the measured directory. */
   public String name() {
     return name;

@@ -137,8 +137,9 @@ class FaultsTest {
             scratch,
             List.of(),
             "disk",
-            "--rate=400",
-            "--duration=6s",
+            // So slow that it makes no new file, which would fail too.
+            "--rate=20",
+            "--duration=10m",
             "--warmup=0s",
             directory.toString());
     probe.until("files", this::writing);
