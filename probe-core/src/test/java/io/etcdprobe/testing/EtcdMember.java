@@ -56,9 +56,10 @@ public final class EtcdMember implements AutoCloseable {
       EtcdBuild build, Path directory, String scheme, int size, String... flags)
       throws IOException {
     List<Integer> ports = FreePorts.some(2 * size);
+    boolean peerTls = Stream.of(flags).anyMatch(flag -> flag.startsWith("--peer-cert-file="));
     List<String> peers = new ArrayList<>();
     for (int i = 0; i < size; i++) {
-      peers.add("http://127.0.0.1:" + ports.get(2 * i + 1));
+      peers.add((peerTls ? "https" : "http") + "://127.0.0.1:" + ports.get(2 * i + 1));
     }
     StringBuilder initial = new StringBuilder();
     for (int i = 0; i < size; i++) {
@@ -233,6 +234,20 @@ public final class EtcdMember implements AutoCloseable {
     return endpoint.toString();
   }
 
+  /** Returns the value of one of its flags, such as {@code --initial-cluster}. */
+  public String flag(String name) {
+    return command.reversed().stream()
+        .filter(flag -> flag.startsWith(name + "="))
+        .findFirst()
+        .orElseThrow()
+        .substring(name.length() + 1);
+  }
+
+  /** Returns its member ID, lower-case hexadecimal. */
+  public String id() throws IOException, InterruptedException {
+    return ctl("endpoint", "status").split(", ", -1)[1];
+  }
+
   public Path log() {
     return directory.resolve(name + ".log");
   }
@@ -261,6 +276,13 @@ public final class EtcdMember implements AutoCloseable {
     }
     process = gated();
     begin();
+  }
+
+  /** Kills the member and starts another build on its data, without waiting until it serves. */
+  public void restartWith(EtcdBuild other) throws IOException {
+    kill();
+    command.set(0, other.etcd().toString());
+    restart();
   }
 
   /** Halts the member: it keeps its sockets and does nothing. */
@@ -309,8 +331,16 @@ public final class EtcdMember implements AutoCloseable {
             .formatted(
                 encoder.encodeToString(key.getBytes(StandardCharsets.UTF_8)),
                 encoder.encodeToString(value));
-    HttpURLConnection asked =
-        (HttpURLConnection) URI.create(url() + "/v3/kv/put").toURL().openConnection();
+    post("/v3/kv/put", body);
+  }
+
+  /** Raises the alarm NOSPACE or CORRUPT for the cluster as a whole. */
+  public void raiseAlarm(String type) throws IOException {
+    post("/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"" + type + "\"}");
+  }
+
+  private void post(String path, String body) throws IOException {
+    HttpURLConnection asked = (HttpURLConnection) URI.create(url() + path).toURL().openConnection();
     asked.setDoOutput(true);
     asked.getOutputStream().write(body.getBytes(StandardCharsets.US_ASCII));
     try (InputStream answer = asked.getInputStream()) {

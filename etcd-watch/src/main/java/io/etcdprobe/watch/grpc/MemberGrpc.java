@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
@@ -12,8 +13,10 @@ import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.TxnRequest;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
@@ -110,12 +113,27 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Puts a key and returns the revision. Needs a quorum, of which each member writes to its disk.
+   * Sends a write that changes nothing, and returns the store's revision.
+   *
+   * <p>It is a transaction that puts the key only if its version is negative, which is never true.
+   * etcd treats it like a put: it goes through Raft and each member's WAL, needs write permission,
+   * and is refused under NOSPACE. But it creates no revision and causes no backend commit.
    */
-  public ReadResult<Long> put(String key, String value) {
+  public ReadResult<Long> emptyWrite(String key) {
+    Compare never =
+        Compare.newBuilder()
+            .setKey(bytes(key))
+            .setTarget(Compare.CompareTarget.VERSION)
+            .setResult(Compare.CompareResult.LESS)
+            .setVersion(0)
+            .build();
+    PutRequest put = PutRequest.newBuilder().setKey(bytes(key)).build();
     return call(
-        KVGrpc.getPutMethod(),
-        PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).build(),
+        KVGrpc.getTxnMethod(),
+        TxnRequest.newBuilder()
+            .addCompare(never)
+            .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+            .build(),
         answer -> answer.getHeader().getRevision());
   }
 
@@ -211,7 +229,14 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private static Alarm alarm(AlarmMember alarm) {
-    return new Alarm(hex(alarm.getMemberID()), alarm.getAlarm().name());
+    // By number, because jetcd's AlarmType lacks CORRUPT (etcd: rpc.proto).
+    String type =
+        switch (alarm.getAlarmValue()) {
+          case 1 -> Alarm.NOSPACE;
+          case 2 -> Alarm.CORRUPT;
+          default -> "TYPE_" + alarm.getAlarmValue();
+        };
+    return new Alarm(hex(alarm.getMemberID()), type);
   }
 
   private static List<MemberInfo> members(MemberListResponse answer) {

@@ -4,6 +4,6 @@ package io.etcdprobe.watch.loop;
  * The key for test reads and writes.
  *
  * @param key is read, whether it exists or not
- * @param written whether the key is written as well
+ * @param written whether test writes are sent as well. They never change or create the key
  */
 public record Canary(String key, boolean written) {}

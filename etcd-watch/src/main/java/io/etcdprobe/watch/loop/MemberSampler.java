@@ -116,7 +116,7 @@ final class MemberSampler implements AutoCloseable {
     start("status", usual, this::pollStatus);
     start("serializable", usual, () -> pollSerializable(key));
     if (canary.written()) {
-      start("put", usual, () -> pollQuorum(member.puts, () -> source.put(key, "etcd-probe")));
+      start("put", usual, () -> pollQuorum(member.puts, () -> source.emptyWrite(key)));
     }
     start("health", rare, this::pollHealth);
     // These two have the same answer on every member.

@@ -35,8 +35,8 @@ public interface MemberSource extends AutoCloseable {
   /** The members of its cluster. */
   ReadResult<List<MemberInfo>> members();
 
-  /** Writes a key and returns its revision. */
-  ReadResult<Long> put(String key, String value);
+  /** Commits a write to a key that changes nothing, and returns the store's revision. */
+  ReadResult<Long> emptyWrite(String key);
 
   /** Makes a linearizable read and returns the store's revision. */
   ReadResult<Long> linearizableRead(String key);

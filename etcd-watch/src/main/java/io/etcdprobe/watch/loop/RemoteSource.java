@@ -248,8 +248,8 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> put(String key, String value) {
-    return overGrpc(() -> grpc.put(key, value));
+  public ReadResult<Long> emptyWrite(String key) {
+    return overGrpc(() -> grpc.emptyWrite(key));
   }
 
   @Override

@@ -89,7 +89,7 @@ class MemberGrpcLoginTest {
   @Test
   void shouldPutAndReadWithTheLeastRole() throws Exception {
     try (MemberGrpc member = member("probe", "right")) {
-      long revision = answer(member.put(KEY, "1"));
+      long revision = answer(member.emptyWrite(KEY));
       assertThat(answer(member.linearizableRead(KEY))).isGreaterThanOrEqualTo(revision);
       assertThat(answer(member.serializableRead(KEY))).isGreaterThanOrEqualTo(revision);
       assertTold(member.status(), Kind.FORBIDDEN, "require root");
@@ -118,7 +118,7 @@ class MemberGrpcLoginTest {
                 threads)) {
       long before = logins();
       for (int i = 0; i < 50; i++) {
-        answer(member.put(KEY, "1"));
+        answer(member.emptyWrite(KEY));
       }
       assertThat(relay.accepted()).isEqualTo(1);
       assertThat(logins()).isEqualTo(before + 1);
@@ -142,7 +142,7 @@ class MemberGrpcLoginTest {
     long before = logins();
     try (MemberGrpc member = member("probe", "wrong")) {
       for (int i = 0; i < 5; i++) {
-        assertThat(error(member.put(KEY, "1"), Kind.UNAUTHENTICATED).text())
+        assertThat(error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED).text())
             .contains("the user probe does not exist, or the password is wrong");
       }
       assertThat(logins()).as("a refusal is remembered for a while").isEqualTo(before + 1);
@@ -156,7 +156,7 @@ class MemberGrpcLoginTest {
   @Test
   void shouldTellThatAUserIsWanted() throws Exception {
     try (MemberGrpc member = member(null, null)) {
-      assertThat(error(member.put(KEY, "1"), Kind.UNAUTHENTICATED).text())
+      assertThat(error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED).text())
           .contains("give a user and its password");
     }
   }
@@ -164,11 +164,11 @@ class MemberGrpcLoginTest {
   @Test
   void shouldTellAUserWithoutPermission() throws Exception {
     try (MemberGrpc member = member("nobody", "right")) {
-      assertThat(error(member.put(KEY, "1"), Kind.FORBIDDEN).text()).contains("the user nobody");
+      assertThat(error(member.emptyWrite(KEY), Kind.FORBIDDEN).text()).contains("the user nobody");
       error(member.serializableRead(KEY), Kind.FORBIDDEN);
     }
     try (MemberGrpc member = member("probe", "right")) {
-      error(member.put("/elsewhere", "1"), Kind.FORBIDDEN);
+      error(member.emptyWrite("/elsewhere"), Kind.FORBIDDEN);
     }
   }
 
@@ -176,20 +176,20 @@ class MemberGrpcLoginTest {
   void shouldLogInAgainWhenTheMemberForgotItsToken() throws Exception {
     try (MemberGrpc member = member("probe", "right");
         MemberGrpc stranger = member("probe", "right")) {
-      answer(member.put(KEY, "1"));
+      answer(member.emptyWrite(KEY));
       etcd.kill();
       etcd.restart();
-      Await.until("it is back", () -> stranger.put(KEY, "2").ok());
-      answer(member.put(KEY, "3"));
+      Await.until("it is back", () -> stranger.emptyWrite(KEY).ok());
+      answer(member.emptyWrite(KEY));
     }
   }
 
   @Test
   void shouldLogInAgainWhenUsersHaveChanged() throws Exception {
     try (MemberGrpc member = member("probe", "right")) {
-      answer(member.put(KEY, "1"));
+      answer(member.emptyWrite(KEY));
       etcd.ctl("--user=root:rootpw", "user", "add", "another:pw");
-      answer(member.put(KEY, "2"));
+      answer(member.emptyWrite(KEY));
       answer(member.linearizableRead(KEY));
     }
   }
@@ -200,10 +200,10 @@ class MemberGrpcLoginTest {
     etcd.ctl("--user=root:rootpw", "user", "add", "rotated-1:first");
     etcd.ctl("--user=root:rootpw", "user", "grant-role", "rotated-1", "probe");
     try (MemberGrpc member = reading("rotated-1", file)) {
-      answer(member.put(KEY, "1"));
+      answer(member.emptyWrite(KEY));
       Files.writeString(file, "second\n");
       setPassword("rotated-1", "second");
-      answer(member.put(KEY, "2"));
+      answer(member.emptyWrite(KEY));
     }
   }
 
@@ -213,17 +213,17 @@ class MemberGrpcLoginTest {
     etcd.ctl("--user=root:rootpw", "user", "add", "rotated-2:first");
     etcd.ctl("--user=root:rootpw", "user", "grant-role", "rotated-2", "probe");
     try (MemberGrpc member = reading("rotated-2", file)) {
-      answer(member.put(KEY, "1"));
+      answer(member.emptyWrite(KEY));
       setPassword("rotated-2", "second");
-      error(member.put(KEY, "2"), Kind.UNAUTHENTICATED);
+      error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED);
       long before = logins();
       Files.writeString(file, "");
       Await.until(
           "the empty file is told",
-          () -> String.valueOf(member.put(KEY, "3").error()).contains("has no password in its"));
+          () -> String.valueOf(member.emptyWrite(KEY).error()).contains("has no password in its"));
       assertThat(logins()).as("the same password is not tried again").isEqualTo(before);
       Files.writeString(file, "second\n");
-      Await.until("it is let in", () -> member.put(KEY, "4").ok());
+      Await.until("it is let in", () -> member.emptyWrite(KEY).ok());
     }
   }
 
@@ -246,7 +246,7 @@ class MemberGrpcLoginTest {
                 Asked.PATIENT,
                 threads)) {
       Await.until("it leads", () -> !open.alive() || member.linearizableRead("a").ok());
-      answer(member.put(KEY, "1"));
+      answer(member.emptyWrite(KEY));
     }
   }
 

@@ -4,6 +4,7 @@ import static io.etcdprobe.watch.grpc.Asked.answer;
 import static io.etcdprobe.watch.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.core.member.Alarm;
@@ -93,8 +94,8 @@ class MemberGrpcTest {
   @Test
   void shouldReadALivingMember() throws Exception {
     try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
-      long revision = answer(member.put("/etcd-probe/canary", "1"));
-      assertThat(answer(member.put("/etcd-probe/canary", "2"))).isEqualTo(revision + 1);
+      long revision = answer(member.emptyWrite("/etcd-probe/canary"));
+      etcd.put("another", new byte[1]);
       assertThat(answer(member.linearizableRead("/etcd-probe/canary"))).isEqualTo(revision + 1);
       assertThat(answer(member.serializableRead("/not/there"))).isEqualTo(revision + 1);
 
@@ -118,13 +119,40 @@ class MemberGrpcTest {
   }
 
   @Test
+  void commitsTestWritesWithoutChangingTheStore() throws Exception {
+    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+      etcd.put("exists", new byte[] {'v'});
+      long revision = answer(member.linearizableRead("exists"));
+      long index = answer(member.status()).raftIndex();
+
+      assertThat(answer(member.emptyWrite("missing"))).isEqualTo(revision);
+      assertThat(answer(member.emptyWrite("exists"))).isEqualTo(revision);
+
+      assertThat(answer(member.status()).raftIndex()).isGreaterThanOrEqualTo(index + 2);
+      assertThat(etcd.ctl("get", "missing").strip()).isEmpty();
+      assertThat(etcd.ctl("get", "exists", "--print-value-only").strip()).isEqualTo("v");
+    }
+  }
+
+  @Test
+  void namesTheCorruptAlarm(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdMember corrupt = EtcdMember.launch(build, data);
+        MemberGrpc member = member(corrupt.endpoint(), Asked.PATIENT)) {
+      awaitLeader(corrupt);
+      corrupt.raiseAlarm("CORRUPT");
+
+      assertThat(answer(member.alarms())).containsExactly(new Alarm("0", "CORRUPT"));
+    }
+  }
+
+  @Test
   void shouldKeepOneConnectionForAllCalls() throws Exception {
     try (Relay relay = new Relay(etcd.endpoint());
         MemberGrpc member = member(relay.endpoint(), Asked.PATIENT)) {
       for (int i = 0; i < 10; i++) {
         answer(member.status());
         answer(member.alarms());
-        answer(member.put("/etcd-probe/canary", "x"));
+        answer(member.emptyWrite("/etcd-probe/canary"));
         answer(member.serializableRead("/etcd-probe/canary"));
       }
       assertThat(relay.accepted()).isEqualTo(1);
@@ -137,9 +165,9 @@ class MemberGrpcTest {
     try (EtcdMember small = EtcdMember.launch(build, data, "--quota-backend-bytes=65536");
         MemberGrpc member = member(small.endpoint(), Asked.PATIENT)) {
       awaitLeader(small);
-      String value = "x".repeat(20_000);
-      Await.until("it is full", () -> !member.put("/etcd-probe/canary", value).ok());
-      assertThat(error(member.put("/etcd-probe/canary", value), Kind.NO_SPACE).text())
+      assertThatThrownBy(() -> small.put("large", new byte[100_000]))
+          .isInstanceOf(IOException.class);
+      assertThat(error(member.emptyWrite("/etcd-probe/canary"), Kind.NO_SPACE).text())
           .contains("rejects writes");
       assertThat(answer(member.alarms()))
           .containsExactly(new Alarm(answer(member.status()).memberId(), "NOSPACE"));
@@ -172,7 +200,7 @@ class MemberGrpcTest {
   void shouldTellANameWithoutAddress() throws Exception {
     try (MemberGrpc member = member(URI.create("http://no-such-host.invalid:1"), Asked.PATIENT)) {
       error(member.status(), Kind.UNRESOLVABLE);
-      error(member.put("a", "b"), Kind.UNRESOLVABLE);
+      error(member.emptyWrite("a"), Kind.UNRESOLVABLE);
     }
   }
 
@@ -253,7 +281,7 @@ class MemberGrpcTest {
     try (EtcdMember killed = EtcdMember.launch(build, data);
         MemberGrpc member = member(killed.endpoint(), Asked.PATIENT)) {
       awaitLeader(killed);
-      answer(member.put("/etcd-probe/canary", "1"));
+      answer(member.emptyWrite("/etcd-probe/canary"));
       killed.kill();
       assertThat(member.status().ok()).isFalse();
       for (int i = 0; i < 20; i++) {
@@ -281,7 +309,7 @@ class MemberGrpcTest {
       awaitLeader(one);
       two.halt();
       CompletableFuture<ReadResult<Long>> put =
-          CompletableFuture.supplyAsync(() -> member.put("/etcd-probe/canary", "1"));
+          CompletableFuture.supplyAsync(() -> member.emptyWrite("/etcd-probe/canary"));
       int answered = 0;
       while (!put.isDone()) {
         ReadResult<StatusReading> status = member.status();
@@ -292,7 +320,7 @@ class MemberGrpcTest {
       assertThat(answered).isGreaterThan(10);
       assertThat(put.join().ok()).isFalse();
       two.resume();
-      Await.until("it writes again", () -> member.put("/etcd-probe/canary", "2").ok());
+      Await.until("it writes again", () -> member.emptyWrite("/etcd-probe/canary").ok());
     }
   }
 

@@ -109,7 +109,7 @@ class MemberGrpcTlsTest {
   void shouldReadAMemberThatTrustsItAndIsTrusted() throws Exception {
     try (MemberGrpc member = member(access(pki, probe, null))) {
       answer(member.status());
-      answer(member.put("/etcd-probe/canary", "1"));
+      answer(member.emptyWrite("/etcd-probe/canary"));
     }
   }
 

@@ -101,7 +101,7 @@ class MemberSamplerTest {
     }
 
     @Override
-    public ReadResult<Long> put(String key, String value) {
+    public ReadResult<Long> emptyWrite(String key) {
       return outcome(true, 1L);
     }
 

@@ -295,7 +295,7 @@ public final class ScriptedMember implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> put(String key, String value) {
+  public ReadResult<Long> emptyWrite(String key) {
     return answered(1L);
   }
 

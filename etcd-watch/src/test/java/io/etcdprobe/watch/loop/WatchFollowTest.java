@@ -164,7 +164,7 @@ class WatchFollowTest {
     }
 
     @Override
-    public ReadResult<Long> put(String key, String value) {
+    public ReadResult<Long> emptyWrite(String key) {
       return outcome(id -> 1L);
     }
 

@@ -89,7 +89,7 @@ final class Questions {
     sources.put("status", member::status);
     sources.put("alarms", member::alarms);
     sources.put("member list", member::members);
-    sources.put("put", () -> member.put(KEY, "etcd-probe"));
+    sources.put("put", () -> member.emptyWrite(KEY));
     sources.put("linearizable read", () -> member.linearizableRead(KEY));
     sources.put("serializable read", () -> member.serializableRead(KEY));
     return sources;
