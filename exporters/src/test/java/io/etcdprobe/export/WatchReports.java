@@ -325,25 +325,26 @@ public final class WatchReports {
   }
 
   private static ClusterAvailability availability(String leader, List<MemberReport> members) {
-    return new ClusterAvailability(
-        true,
-        members.stream()
-            .map(
-                member ->
-                    new MemberAvailability(
-                        member.name(),
-                        member.id(),
-                        List.of(member.endpoint()),
-                        false,
-                        member.name().equals(leader),
-                        member.reachable() ? ServingState.SERVING : ServingState.DOWN,
-                        member.note(),
-                        member.version(),
-                        null,
-                        member.dbBytes(),
-                        null))
-            .toList(),
-        true,
-        List.of());
+    return RecordBuilder.of(ClusterAvailability.class)
+        .with("members", members.stream().map(member -> available(member, leader)).toList())
+        .with("alarmsSeen", true)
+        .build();
+  }
+
+  private static MemberAvailability available(MemberReport member, String leader) {
+    return RecordBuilder.of(MemberAvailability.class)
+        .with("name", member.name())
+        .with("id", member.id())
+        .with("urls", List.of(member.endpoint()))
+        .with("leader", member.name().equals(leader))
+        .with(
+            "service",
+            member.reachable()
+                ? new MemberAvailability.Service(ServingState.SERVING, NOW, null)
+                : new MemberAvailability.Service(ServingState.DOWN, null, null))
+        .with("links", new MemberAvailability.Links(2, 2, List.of(), NOW))
+        .with("version", member.version())
+        .with("dbInUseBytes", member.dbBytes())
+        .build();
   }
 }

@@ -100,6 +100,38 @@ public final class EtcdCluster implements AutoCloseable {
     return member(index).url();
   }
 
+  /** Moves the leadership to a member. All members must be running. */
+  public void lead(int index) throws IOException, InterruptedException {
+    String id = member(index).id();
+    for (EtcdMember member : members) {
+      if (member.ctl("endpoint", "status").matches("(?s).*, true, false, .*")) {
+        member.ctl("move-leader", id);
+        return;
+      }
+    }
+    throw new IOException("no member leads");
+  }
+
+  /** Restores each member from a snapshot, one for each member, and waits until they serve. */
+  public void restore(Path... snapshots) throws IOException, InterruptedException {
+    members.forEach(EtcdMember::close);
+    for (int i = 0; i < members.size(); i++) {
+      EtcdMember member = member(i);
+      member.ctl(
+          "snapshot",
+          "restore",
+          snapshots[i].toString(),
+          "--name=" + member.name(),
+          "--data-dir=" + member.data(),
+          "--initial-cluster=" + member.flag("--initial-cluster"),
+          "--initial-advertise-peer-urls=" + member.flag("--initial-advertise-peer-urls"));
+      member.restart();
+    }
+    for (EtcdMember member : members) {
+      member.awaitHealthy();
+    }
+  }
+
   /** Kills all members and removes their data. Their logs stay. */
   @Override
   public void close() {

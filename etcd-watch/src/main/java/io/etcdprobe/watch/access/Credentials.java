@@ -158,6 +158,7 @@ public final class Credentials {
               TOO_LARGE,
               UNAVAILABLE,
               NO_SPACE,
+              CORRUPT,
               OTHER ->
               false;
         };

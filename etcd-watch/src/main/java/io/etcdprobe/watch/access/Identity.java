@@ -96,12 +96,14 @@ public final class Identity {
   }
 
   private SSLContext makeHttp() {
+    return context(new NamedTrustManager(trusted(), serverName));
+  }
+
+  /** Returns a TLS context that presents the client certificate and uses this trust manager. */
+  public SSLContext context(TrustManager trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(
-          own == null ? null : new KeyManager[] {own},
-          new TrustManager[] {new NamedTrustManager(trusted(), serverName)},
-          null);
+      context.init(own == null ? null : new KeyManager[] {own}, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("this Java has no TLS", impossible);

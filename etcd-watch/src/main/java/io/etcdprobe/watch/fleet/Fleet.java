@@ -127,7 +127,8 @@ public final class Fleet implements AutoCloseable {
     Credentials credentials = Credentials.of(plan.access().certificates());
     Duration timeout =
         plan.timeout().compareTo(SIDECAR_TIMEOUT) < 0 ? plan.timeout() : SIDECAR_TIMEOUT;
-    return SidecarHttp.lastVerdict(credentials, sidecar, timeout, SidecarHttp.OLDEST).watch();
+    return SidecarHttp.lastVerdict(credentials, sidecar, timeout, SidecarHttp.OLDEST, false)
+        .watch();
   }
 
   /**

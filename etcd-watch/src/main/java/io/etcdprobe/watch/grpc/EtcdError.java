@@ -35,6 +35,10 @@ final class EtcdError {
     return has(status, "database space exceeded");
   }
 
+  static boolean corrupt(Status status) {
+    return has(status, "corrupt cluster");
+  }
+
   /** The member accepted the request but did not finish it in time. */
   static boolean timedOut(Status status) {
     return has(status, "request timed out");

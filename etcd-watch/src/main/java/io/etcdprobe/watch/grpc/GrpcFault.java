@@ -96,6 +96,9 @@ final class GrpcFault {
           "the database has reached its quota and rejects writes: compact, defragment, then"
               + " disarm the alarm");
     }
+    if (EtcdError.corrupt(status)) {
+      return new ReadError(Kind.CORRUPT, "the CORRUPT alarm is raised, so etcd rejects writes");
+    }
     if (EtcdError.timedOut(status)) {
       return new ReadError(Kind.TIMEOUT, "the member reports: " + reason(status));
     }

@@ -6,6 +6,7 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
@@ -18,6 +19,7 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.DataHash;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
@@ -135,6 +137,17 @@ public final class MemberGrpc implements AutoCloseable {
             .addSuccess(RequestOp.newBuilder().setRequestPut(put))
             .build(),
         answer -> answer.getHeader().getRevision());
+  }
+
+  /**
+   * Requests the hash of all keys and values up to a revision. The member reads its whole database
+   * for that. Needs root if authentication is on.
+   */
+  public ReadResult<DataHash> hash(long revision) {
+    return call(
+        MaintenanceGrpc.getHashKVMethod(),
+        HashKVRequest.newBuilder().setRevision(revision).build(),
+        answer -> new DataHash(revision, answer.getCompactRevision(), answer.getHash()));
   }
 
   /** Reads a key, which may be missing, and returns the store's revision. Needs a quorum. */

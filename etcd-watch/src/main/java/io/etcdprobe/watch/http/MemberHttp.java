@@ -4,6 +4,7 @@ import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.watch.access.ClientUrl;
 import io.etcdprobe.watch.access.HostResolver;
 import io.etcdprobe.watch.access.NameService;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -128,6 +130,24 @@ public final class MemberHttp implements AutoCloseable {
             requireOk(answer);
           }
           return HealthParser.health(answer.status(), answer.body());
+        });
+  }
+
+  /** Reads the start of {@code /v2/keys}, which lists the top directory of the v2 store. */
+  public V2Store v2Store() throws SourceException, InterruptedException {
+    return get(
+        "/v2/keys",
+        answer -> {
+          // The list of keys begins within the first bytes, and its length has no limit.
+          String start = new String(answer.body().readNBytes(1024), StandardCharsets.UTF_8);
+          // Errors of the v2 API have a code. 401 means that v2 users exist, which 3.6 refuses too.
+          if (answer.status() == 401 && start.contains("\"errorCode\"")) {
+            return V2Store.IN_USE;
+          }
+          if (answer.status() != 200 || !start.contains("\"action\"")) {
+            return V2Store.HIDDEN;
+          }
+          return start.contains("\"nodes\"") ? V2Store.IN_USE : V2Store.EMPTY;
         });
   }
 

@@ -16,6 +16,7 @@ import java.util.Base64;
 public final class SidecarHttp {
 
   private static final String PAGE = "/api/v1/status";
+  private static final String INSPECT = "?inspect";
 
   /** Longest age of a current report. A sidecar makes one each second or two. */
   public static final Duration OLDEST = Duration.ofSeconds(30);
@@ -29,16 +30,18 @@ public final class SidecarHttp {
    * @param address of the listener: scheme, host and port
    * @param timeout of the exchange as a whole
    * @param oldest age of a report that still counts, whole seconds
+   * @param inspect whether the sidecar should take new readings for its next reports
    * @throws SourceException if there is none; the message is one line for the user
    * @throws IllegalArgumentException if the address is no such URL; the message is for the user
    */
   public static SidecarVerdict lastVerdict(
-      Credentials credentials, URI address, Duration timeout, Duration oldest)
+      Credentials credentials, URI address, Duration timeout, Duration oldest, boolean inspect)
       throws SourceException, InterruptedException {
     try (MemberHttp listener =
         new MemberHttp(
             credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
-      return listener.get(PAGE, answer -> verdict(answer, oldest.toSeconds()));
+      return listener.get(
+          inspect ? PAGE + INSPECT : PAGE, answer -> verdict(answer, oldest.toSeconds()));
     } catch (SourceException fault) {
       throw new SourceException(fault.kind(), explained(address, fault), fault);
     }
@@ -49,7 +52,10 @@ public final class SidecarHttp {
         ? address
             + ": no sidecar listens there: see that etcd-probe sidecar runs, and what its setting"
             + " listen is"
-        : String.valueOf(fault.getMessage()).replace(PAGE, "").replace("the member", "the sidecar");
+        : String.valueOf(fault.getMessage())
+            .replace(PAGE, "")
+            .replace(INSPECT, "")
+            .replace("the member", "the sidecar");
   }
 
   private static String login(Credentials credentials) {

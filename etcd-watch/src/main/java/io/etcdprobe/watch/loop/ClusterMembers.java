@@ -3,6 +3,7 @@ package io.etcdprobe.watch.loop;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.window.MemberWindow;
 import io.etcdprobe.core.window.Membership;
@@ -10,8 +11,10 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,46 @@ final class ClusterMembers {
   /** The cluster's own member list; empty if unknown. */
   List<MemberInfo> listed() {
     return list == null || list.answer() == null ? List.of() : list.answer();
+  }
+
+  /** Returns the member list, or else the first failure to read it; null if there is neither. */
+  @Nullable ReadResult<List<MemberInfo>> list() {
+    if (list != null) {
+      return list;
+    }
+    for (WatchedMember member : watched()) {
+      ReadResult<List<MemberInfo>> latest = member.members.latest();
+      UnwatchedMember other = member.unwatched;
+      if (latest != null && other != null) {
+        return latest.failed(
+            new ReadError(ReadError.Kind.NOT_ETCD, other.name() + ": " + other.reason()));
+      }
+      if (latest != null && !latest.ok()) {
+        return latest;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the sources of the members that responded to their latest linearizable read, by ID. */
+  Map<String, MemberSource> responding() {
+    Map<String, MemberSource> sources = new LinkedHashMap<>();
+    for (MemberSampler sampler : samplers.values()) {
+      ReadResult<Long> read = sampler.member.linearizable.latest();
+      ReadError error = read == null ? null : read.error();
+      if (read != null && (error == null || error.refusal()) && !sampler.member.id.isEmpty()) {
+        sources.putIfAbsent(sampler.member.id, sampler.source);
+      }
+    }
+    return sources;
+  }
+
+  /** Returns the watched endpoints, except those of a proxy or load balancer. */
+  private Set<URI> direct() {
+    return watched().stream()
+        .filter(member -> !member.proxied())
+        .map(member -> member.endpoint)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /**
@@ -181,7 +224,12 @@ final class ClusterMembers {
     if (!options.discover() || listed().isEmpty()) {
       return;
     }
-    Discovery.Changes changes = discovery.changes(listed(), samplers.keySet(), ids(), now);
+    for (WatchedMember member : watched()) {
+      if (member.proxied()) {
+        discovery.avoid(member.endpoint, now);
+      }
+    }
+    Discovery.Changes changes = discovery.changes(listed(), direct(), ids(), now);
     for (URI endpoint : changes.leave()) {
       MemberSampler left = samplers.remove(endpoint);
       if (left != null) {
@@ -250,7 +298,7 @@ final class ClusterMembers {
         unwatched.add(member.unwatched);
       }
     }
-    unwatched.addAll(discovery.unwatched(listed(), samplers.keySet(), ids(), options.discover()));
+    unwatched.addAll(discovery.unwatched(listed(), direct(), ids(), options.discover()));
     return unwatched;
   }
 }

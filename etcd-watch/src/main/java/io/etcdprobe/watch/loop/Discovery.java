@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +52,19 @@ final class Discovery {
   record Changes(List<URI> join, List<URI> leave) {}
 
   /**
+   * Keeps an endpoint from being chosen for a member, because it leads to several.
+   *
+   * @param now of the monotonic clock, nanoseconds
+   */
+  void avoid(URI endpoint, long now) {
+    misled.put(endpoint, now);
+  }
+
+  private static boolean shared(URI endpoint, List<MemberInfo> listed) {
+    return listed.stream().filter(member -> serves(member, endpoint)).count() > 1;
+  }
+
+  /**
    * Compares the watched endpoints with the list.
    *
    * @param listed the members, not empty
@@ -80,7 +94,8 @@ final class Discovery {
         Optional<URI> endpoint =
             endpoints(member)
                 .filter(at -> !misled.containsKey(at) && !stay.contains(at))
-                .findFirst();
+                // A URL that several members advertise may be a load balancer's.
+                .min(Comparator.comparing(at -> shared(at, listed)));
         endpoint.ifPresent(stay::add);
         endpoint.ifPresent(join::add);
       }

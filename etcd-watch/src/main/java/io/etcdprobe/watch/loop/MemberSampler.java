@@ -35,7 +35,7 @@ final class MemberSampler implements AutoCloseable {
   final WatchedMember member;
   final PollingThreads threads;
   private final SleepClock clock;
-  private final MemberSource source;
+  final MemberSource source;
   private final MetricsRequest metricsRequest;
   private final LeaderLog leaders;
   private final SharedLimits sharedLimits;
@@ -168,11 +168,12 @@ final class MemberSampler implements AutoCloseable {
 
   /**
    * Polls the status. It repeats most of the raft state and the metrics, so it is rarely polled if
-   * these are available, or if {@link #pollRaft} polls it anyway.
+   * these are available, or if {@link #pollRaft} polls it anyway. Behind a load balancer it comes
+   * from another member, and {@link ProxyDetector} needs several answers to see that.
    */
   private void pollStatus() throws InterruptedException {
     boolean repeated = (member.raft.answers() || !member.servesRaft()) && member.status.answers();
-    if (rareStatus.due(!repeated)) {
+    if (rareStatus.due(!repeated || member.answersWithTwoIds())) {
       poll(member.status, source::status);
     }
   }

@@ -1,14 +1,19 @@
 package io.etcdprobe.watch.loop;
 
+import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.DataHash;
 import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.PeerCertificate;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.member.V2Store;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +48,18 @@ public interface MemberSource extends AutoCloseable {
 
   /** Makes a serializable read and returns the store's revision. */
   ReadResult<Long> serializableRead(String key);
+
+  /** Returns the hash of its data up to a revision. It reads its whole database for that. */
+  ReadResult<DataHash> hash(long revision);
+
+  /** {@code /v2/keys}. */
+  ReadResult<V2Store> v2Store() throws InterruptedException;
+
+  /** Reads the key behind {@code can-stop --hold}. */
+  ReadResult<Optional<StopHold>> hold();
+
+  /** Reads the certificate at the peer URL of any member. */
+  ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException;
 
   /** Its start options, if it runs on this machine and they are readable; else null. */
   @Nullable FlagsReading start();

@@ -9,6 +9,7 @@ import io.etcdprobe.watch.grpc.HoldKey;
 import io.etcdprobe.watch.grpc.KeyWatch;
 import io.etcdprobe.watch.grpc.MemberGrpc;
 import io.etcdprobe.watch.http.MemberHttp;
+import io.etcdprobe.watch.http.PeerCertificates;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +93,8 @@ public final class MemberSources implements AutoCloseable {
         () -> metricsEndpoints.machine().start(endpoint),
         this::http,
         credentials,
-        transport.parser());
+        transport.parser(),
+        new PeerCertificates(credentials, timeout));
   }
 
   /**

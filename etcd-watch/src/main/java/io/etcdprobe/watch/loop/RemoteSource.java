@@ -1,23 +1,30 @@
 package io.etcdprobe.watch.loop;
 
+import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.DataHash;
 import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.PeerCertificate;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.core.timing.NanoClock;
 import io.etcdprobe.watch.access.Credentials;
+import io.etcdprobe.watch.grpc.HoldKey;
 import io.etcdprobe.watch.grpc.MemberGrpc;
 import io.etcdprobe.watch.http.MemberHttp;
+import io.etcdprobe.watch.http.PeerCertificates;
 import io.etcdprobe.watch.parse.MetricsParser;
 import io.etcdprobe.watch.parse.SourceException;
 import io.etcdprobe.watch.start.StartSettings;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +48,7 @@ final class RemoteSource implements MemberSource {
   private final Function<URI, MemberHttp> http;
   private final Credentials credentials;
   private final MetricsParser parser;
+  private final PeerCertificates certificates;
 
   /** The separate address of HTTP, given or found; null if HTTP is at the client URL. */
   private volatile @Nullable MemberHttp apart;
@@ -69,7 +77,8 @@ final class RemoteSource implements MemberSource {
       Supplier<@Nullable StartSettings> machine,
       Function<URI, MemberHttp> http,
       Credentials credentials,
-      MetricsParser parser) {
+      MetricsParser parser,
+      PeerCertificates certificates) {
     this.clock = clock;
     this.optionsReadAt = clock.nanoTime() - OPTIONS_VALID_NANOS;
     this.grpc = grpc;
@@ -79,6 +88,7 @@ final class RemoteSource implements MemberSource {
     this.http = http;
     this.credentials = credentials;
     this.parser = parser;
+    this.certificates = certificates;
   }
 
   /** A request over HTTP. */
@@ -260,6 +270,27 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<Long> serializableRead(String key) {
     return overGrpc(() -> grpc.serializableRead(key));
+  }
+
+  @Override
+  public ReadResult<DataHash> hash(long revision) {
+    return overGrpc(() -> grpc.hash(revision));
+  }
+
+  @Override
+  public ReadResult<V2Store> v2Store() throws InterruptedException {
+    // It is served where the live raft state is.
+    return send(() -> (raftApart ? pages() : client).v2Store());
+  }
+
+  @Override
+  public ReadResult<Optional<StopHold>> hold() {
+    return overGrpc(() -> new HoldKey(grpc).read().map(entry -> entry.map(HoldKey.Entry::hold)));
+  }
+
+  @Override
+  public ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException {
+    return send(() -> certificates.read(peerUrl));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.loop;
 
+import io.etcdprobe.core.cluster.AvailabilityFacts;
 import io.etcdprobe.core.cluster.ClusterJudge;
 import io.etcdprobe.core.cluster.ClusterReport;
 import io.etcdprobe.core.cluster.FindingTracker;
@@ -10,6 +11,7 @@ import io.etcdprobe.core.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.rule.SettledVerdict;
 import io.etcdprobe.core.timing.MemberTiming;
 import io.etcdprobe.core.window.ClusterWindow;
+import io.etcdprobe.core.window.Inspection;
 import io.etcdprobe.core.window.Lookback;
 import io.etcdprobe.core.window.MemberWindow;
 import io.etcdprobe.watch.keys.KeysOnDemand;
@@ -21,7 +23,9 @@ import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,9 @@ public final class Watch implements AutoCloseable {
   /** The rules look back as far at what a fault leaves behind. */
   private static final long MEMORY_NANOS = 30_000_000_000L;
 
+  /** Findings that more readings would not change. */
+  private static final Set<Cause> LASTING = EnumSet.of(Cause.VERSION_DEFECT);
+
   private final SleepClock clock;
   private final WatchOptions options;
   private final boolean alone;
@@ -49,6 +56,7 @@ public final class Watch implements AutoCloseable {
   private final FindingTracker tracker;
   private final LocalSampler local;
   private final ClusterMembers members;
+  private final Inspector inspector;
   private final long began;
   private volatile MemberTiming timing;
 
@@ -71,6 +79,7 @@ public final class Watch implements AutoCloseable {
     this.clock = clock;
     this.began = clock.nanoTime();
     this.options = options;
+    this.inspector = new Inspector(clock);
     this.timing = options.otherwise();
     this.alone = shared == null;
     this.sharedLimits = shared == null ? SharedLimits.none(clock) : shared;
@@ -195,6 +204,15 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
+   * Takes new readings of everything that matters before a member is stopped. For five seconds
+   * after each call, all members are polled every second, and reports include the hold and a
+   * comparison of the members' data. Any thread may call it.
+   */
+  public void inspect() {
+    quiet.inspect();
+  }
+
+  /**
    * Ends the quiet period if a read that needs the quorum hangs. The samplers themselves notice
    * only when it fails, which takes as long as their timeout.
    */
@@ -225,7 +243,7 @@ public final class Watch implements AutoCloseable {
   /**
    * Whether the last judgement would be the same at the end of a watch of this length, as far as
    * that can be known: nothing was found or is suspected, and each rule has had enough answers, of
-   * which none was unusual. A known defect of a version is no reason to go on.
+   * which none was unusual. A finding that waiting cannot change is no reason to go on.
    *
    * @param length from the start of this watch
    */
@@ -234,7 +252,7 @@ public final class Watch implements AutoCloseable {
         && judged.nowNanos() - began >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
         && !tracker.suspects(began + length.toNanos())
-        && tracker.lately().stream().allMatch(found -> found.cause() == Cause.VERSION_DEFECT)
+        && tracker.lately().stream().allMatch(found -> LASTING.contains(found.cause()))
         && local.settled()
         && SettledVerdict.is(judged, options.canary().written(), options.interval().toNanos());
   }
@@ -266,6 +284,8 @@ public final class Watch implements AutoCloseable {
       keys.look(tracker.causes(), follower(window));
       findings = keys.addTo(findings, wall);
     }
+    Inspection inspection =
+        inspector.update(window, members.listed(), members.responding(), quiet.inspecting(now));
     return local.completed(
         ClusterReport.of(
             window,
@@ -273,7 +293,8 @@ public final class Watch implements AutoCloseable {
             members.unwatched(),
             findings,
             leaders.term(),
-            leaders.count()));
+            leaders.count(),
+            AvailabilityFacts.of(window, members.list(), findings, inspection)));
   }
 
   /** A follower that answers, the first endpoint's if possible; else the first endpoint. */
@@ -336,6 +357,7 @@ public final class Watch implements AutoCloseable {
     if (alone) {
       sharedLimits.close();
     }
+    inspector.close();
     members.samplers().forEach(MemberSampler::close);
     if (keys != null) {
       keys.close();

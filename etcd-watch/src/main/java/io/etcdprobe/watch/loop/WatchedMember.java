@@ -99,6 +99,12 @@ final class WatchedMember {
     sizes.clear();
   }
 
+  /** Returns whether the endpoint is that of a proxy or load balancer. */
+  boolean proxied() {
+    UnwatchedMember reason = unwatched;
+    return reason != null && reason.kind() == UnwatchedMember.Kind.PROXY;
+  }
+
   /** Whether the endpoint belongs to another cluster, which has another leader. */
   boolean foreign() {
     UnwatchedMember reason = unwatched;
@@ -121,6 +127,12 @@ final class WatchedMember {
     RaftReading state = raft.last();
     StatusReading lastStatus = status.last();
     return state != null ? state.memberId() : lastStatus != null ? lastStatus.memberId() : "";
+  }
+
+  /** Returns whether its latest raft state and its latest status name different members. */
+  boolean answersWithTwoIds() {
+    StatusReading lastStatus = status.last();
+    return lastStatus != null && !lastStatus.memberId().equals(latestId());
   }
 
   /** Whether it has ever answered. */

@@ -80,8 +80,10 @@ public final class PollingThreads implements AutoCloseable {
     clock.sleep(random(Math.min(interval.nanos(), SECOND) / 2));
     PollingTimer timer =
         new PollingTimer(clock.nanoTime(), interval, rounds, PollingThreads::random);
+    long sent = clock.nanoTime();
     while (!closed) {
-      await(timer);
+      await(timer, sent + interval.rounds() * SECOND);
+      sent = clock.nanoTime();
       request.send();
       timer.ended(clock.nanoTime(), quiet.ease());
       if (soon.getAsBoolean()) {
@@ -90,18 +92,29 @@ public final class PollingThreads implements AutoCloseable {
     }
   }
 
-  private void await(PollingTimer timer) throws InterruptedException {
+  /**
+   * @param dueIfInspecting when the source is due at the latest during an inspection
+   */
+  private void await(PollingTimer timer, long dueIfInspecting) throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();
       boolean quietly = quiet.at(now);
       if (!quietly) {
         timer.hurry(now);
       }
+      boolean inspecting = quiet.inspecting(now);
+      if (inspecting) {
+        timer.dueBy(dueIfInspecting - now < 0 ? now : dueIfInspecting);
+      }
       long left = timer.left(now);
       if (left <= 0) {
         return;
       }
-      clock.nap(left, () -> quiet.at(clock.nanoTime()) == quietly);
+      clock.nap(
+          left,
+          () ->
+              quiet.at(clock.nanoTime()) == quietly
+                  && quiet.inspecting(clock.nanoTime()) == inspecting);
       long woken = clock.nanoTime();
       ownDelay.woke(now + left, woken);
       timer.woke(woken);

@@ -24,6 +24,9 @@ public final class QuietPeriod {
   /** The time after which it begins if it never does. */
   public static final long NEVER = Long.MAX_VALUE;
 
+  /** How long an inspection lasts after the last request for it. */
+  private static final long INSPECTION_NANOS = 5_000_000_000L;
+
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Set<String>> known = new AtomicReference<>(Set.of());
   private final NanoClock clock;
@@ -31,6 +34,7 @@ public final class QuietPeriod {
   private final @Nullable FullRateClusters attention;
   private final AtomicBoolean eased = new AtomicBoolean();
   private volatile long disturbedAt;
+  private volatile long inspectedAt;
   private volatile boolean ended;
 
   private QuietPeriod(
@@ -39,6 +43,7 @@ public final class QuietPeriod {
     this.afterNanos = afterNanos;
     this.attention = attention;
     this.disturbedAt = disturbedAt;
+    this.inspectedAt = clock.nanoTime() - INSPECTION_NANOS;
   }
 
   /**
@@ -80,6 +85,22 @@ public final class QuietPeriod {
     }
     eased.set(true);
     return at(clock.nanoTime());
+  }
+
+  /** Ends the quiet period, and has sources polled every second for the next five seconds. */
+  public void inspect() {
+    long now = clock.nanoTime();
+    boolean begins = !inspecting(now);
+    inspectedAt = now;
+    disturb();
+    if (begins) {
+      sleepers.forEach(Runnable::run);
+    }
+  }
+
+  /** Returns whether {@link #inspect} was called recently. */
+  public boolean inspecting(long now) {
+    return now - inspectedAt < INSPECTION_NANOS;
   }
 
   /** Notes that something unusual was seen. */

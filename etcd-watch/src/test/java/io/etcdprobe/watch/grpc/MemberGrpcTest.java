@@ -142,6 +142,7 @@ class MemberGrpcTest {
       corrupt.raiseAlarm("CORRUPT");
 
       assertThat(answer(member.alarms())).containsExactly(new Alarm("0", "CORRUPT"));
+      error(member.emptyWrite("/etcd-probe/canary"), Kind.CORRUPT);
     }
   }
 

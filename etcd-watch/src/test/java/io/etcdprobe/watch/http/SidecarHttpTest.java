@@ -28,7 +28,8 @@ class SidecarHttpTest {
   private static final String MINUTES_LATER = "Date: Fri, 18 Dec 2026 19:05:00 GMT\r\n";
 
   private static SidecarVerdict ask(Access access, URI address) throws Exception {
-    return SidecarHttp.lastVerdict(Credentials.of(access), address, TIMEOUT, SidecarHttp.OLDEST);
+    return SidecarHttp.lastVerdict(
+        Credentials.of(access), address, TIMEOUT, SidecarHttp.OLDEST, false);
   }
 
   @Test

@@ -39,7 +39,7 @@ class MemberSamplerTest {
   private final ScriptedClock clock = new ScriptedClock();
 
   /** A member that counts the questions it gets. */
-  private final class Counting implements MemberSource {
+  private final class Counting implements UninspectedSource {
 
     private final AtomicInteger raft = new AtomicInteger();
     private final AtomicInteger status = new AtomicInteger();

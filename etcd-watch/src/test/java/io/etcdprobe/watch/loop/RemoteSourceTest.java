@@ -11,6 +11,7 @@ import io.etcdprobe.watch.access.Credentials;
 import io.etcdprobe.watch.grpc.GrpcThreads;
 import io.etcdprobe.watch.grpc.MemberGrpc;
 import io.etcdprobe.watch.http.MemberHttp;
+import io.etcdprobe.watch.http.PeerCertificates;
 import io.etcdprobe.watch.parse.MetricsParser;
 import io.etcdprobe.watch.start.StartSettings;
 import java.io.IOException;
@@ -69,7 +70,8 @@ class RemoteSourceTest {
         () -> StartSettings.of(List.of("etcd", "--listen-metrics-urls=" + served)),
         http -> new MemberHttp(credentials::sslContext, http, PATIENCE),
         credentials,
-        new MetricsParser(Set.of(HAS_LEADER)));
+        new MetricsParser(Set.of(HAS_LEADER)),
+        new PeerCertificates(credentials, PATIENCE));
   }
 
   private static URI at(HttpServer server) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A member of a cluster of three that follows a script: m1 leads, and a test says what goes wrong.
  * Its state is changed only while no time passes.
  */
-public final class ScriptedMember implements MemberSource {
+public final class ScriptedMember implements UninspectedSource {
 
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;

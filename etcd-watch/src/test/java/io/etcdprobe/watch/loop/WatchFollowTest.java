@@ -97,7 +97,7 @@ class WatchFollowTest {
   }
 
   /** The server at an address, if there is one. */
-  private final class Somewhere implements MemberSource {
+  private final class Somewhere implements UninspectedSource {
 
     private final URI endpoint;
 

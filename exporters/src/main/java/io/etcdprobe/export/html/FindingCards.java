@@ -22,7 +22,7 @@ final class FindingCards {
       html.add(
           "<p class='card quiet'>{}</p>",
           watch.status() == WatchStatus.UNKNOWN
-              ? "Unknown: no member answers."
+              ? "Unknown: " + watch.whyUnknown() + "."
               : "Nothing is wrong.");
     }
     watch.findings().forEach(finding -> card(html, finding, watch));

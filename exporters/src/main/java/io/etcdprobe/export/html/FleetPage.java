@@ -179,8 +179,10 @@ public final class FleetPage {
       }
     } else if (cluster.report() == null && cluster.trouble().isEmpty()) {
       html.add("not judged yet");
-    } else if (cluster.status() == WatchStatus.UNKNOWN && cluster.trouble().isEmpty()) {
-      html.add("no member answers");
+    } else if (cluster.report() != null
+        && cluster.status() == WatchStatus.UNKNOWN
+        && cluster.trouble().isEmpty()) {
+      html.add("<bdi>{}</bdi>", cluster.report().whyUnknown());
     }
     if (!cluster.trouble().isEmpty()) {
       html.add("<span class='under remark'><bdi>{}</bdi></span>", cluster.trouble());

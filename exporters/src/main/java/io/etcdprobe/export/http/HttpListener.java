@@ -66,18 +66,20 @@ public final class HttpListener implements AutoCloseable {
    * @param latest the latest report, null before the first; called for each request
    * @param heatmap the fdatasyncs of the last day, for a report; called for each page that shows
    *     them
+   * @param inspect has the watch take new readings; called for {@code /api/v1/status?inspect}
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
       ListenOptions options,
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
-      Function<SidecarReport, Heatmap> heatmap)
+      Function<SidecarReport, Heatmap> heatmap,
+      Runnable inspect)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new SidecarPages(metrics, latest, heatmap),
+        new SidecarPages(metrics, latest, heatmap, inspect),
         limits());
   }
 

@@ -26,17 +26,21 @@ final class SidecarPages implements RequestHandler.Site {
   private final MetricsAnswer metrics;
   private final Supplier<@Nullable SidecarReport> latest;
   private final Function<SidecarReport, Heatmap> heatmap;
+  private final Runnable inspect;
 
   /**
    * @param heatmap the fdatasyncs of the last day
+   * @param inspect has the watch take new readings, for {@code /api/v1/status?inspect}
    */
   SidecarPages(
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
-      Function<SidecarReport, Heatmap> heatmap) {
+      Function<SidecarReport, Heatmap> heatmap,
+      Runnable inspect) {
     this.metrics = new MetricsAnswer(metrics.registry());
     this.latest = latest;
     this.heatmap = heatmap;
+    this.inspect = inspect;
   }
 
   @Override
@@ -49,7 +53,12 @@ final class SidecarPages implements RequestHandler.Site {
       case null -> WebResponse.plain(NOT_FOUND, "There is no such page.");
       case START -> start();
       case METRICS -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
-      case STATUS -> json(report -> DocumentType.SIDECAR.line(SidecarStatus.of(report)));
+      case STATUS -> {
+        if ("inspect".equals(exchange.getRequestURI().getRawQuery())) {
+          inspect.run();
+        }
+        yield json(report -> DocumentType.SIDECAR.line(SidecarStatus.of(report)));
+      }
       case FINDINGS ->
           json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
       case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap.apply(report)));

@@ -4,7 +4,7 @@
  *
  * <pre>{@code
  * ListenOptions options = new ListenOptions("127.0.0.1", 9579, null);
- * try (HttpListener listener = HttpListener.start(options, metrics, latest::get)) {
+ * try (HttpListener listener = HttpListener.start(options, metrics, latest::get, heatmap, inspect)) {
  *   listener.address();
  * }
  * }</pre>

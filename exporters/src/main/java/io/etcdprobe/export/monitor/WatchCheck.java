@@ -70,6 +70,9 @@ record WatchCheck(WatchReport report) {
     if (report.members().isEmpty()) {
       return "the member has not answered yet";
     }
+    if (report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
+      return report.whyUnknown() + "; " + availability();
+    }
     for (MemberReport member : report.members()) {
       Map<String, String> troubles = new TreeMap<>(member.troubles());
       if (!troubles.isEmpty()) {

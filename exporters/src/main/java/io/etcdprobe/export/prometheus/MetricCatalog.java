@@ -194,8 +194,8 @@ public enum MetricCatalog {
   MEMBER_CAN_STOP(
       "etcd_probe_member_can_stop",
       GAUGE,
-      "1 if writes would go on without the member, else 0: the answer of etcd-probe can-stop, where"
-          + " yes-but counts as 1; absent if unknown.",
+      "1 if the latest readings show that the member could be restarted, 0 if not, absent if"
+          + " unknown. Gate a restart on etcd-probe can-stop instead, which takes new readings.",
       "member"),
   CLUSTER_TERM("etcd_probe_cluster_term", GAUGE, "Highest raft term of any member."),
   MEMBER_UNWATCHED(

@@ -87,7 +87,7 @@ final class WatchSeries {
     verdicts.forEach(
         (name, verdict) -> {
           switch (verdict) {
-            case YES, YES_BUT -> families.put(MetricCatalog.MEMBER_CAN_STOP, 1, name);
+            case YES -> families.put(MetricCatalog.MEMBER_CAN_STOP, 1, name);
             case NO -> families.put(MetricCatalog.MEMBER_CAN_STOP, 0, name);
             case UNKNOWN -> {}
           }

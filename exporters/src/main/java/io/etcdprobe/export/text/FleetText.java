@@ -149,7 +149,7 @@ public final class FleetText {
     }
     return cluster.report() == null
         ? "not judged yet"
-        : cluster.status() == WatchStatus.UNKNOWN ? "no member answers" : "";
+        : cluster.status() == WatchStatus.UNKNOWN ? cluster.report().whyUnknown() : "";
   }
 
   private static String cut(String text, int columns) {

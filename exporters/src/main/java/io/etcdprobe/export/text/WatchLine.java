@@ -78,7 +78,7 @@ public final class WatchLine {
     boolean was = before.status() == WatchStatus.UNKNOWN;
     boolean is = after.status() == WatchStatus.UNKNOWN;
     if (is && !was) {
-      changes.add("unknown: no member answers any more");
+      changes.add("unknown: " + after.whyUnknown());
     } else if (was && !is) {
       changes.add(after.status().key() + ": members answer again");
     }

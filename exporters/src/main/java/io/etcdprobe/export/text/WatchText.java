@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchReport.Cluster;
+import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -141,6 +142,9 @@ public final class WatchText {
     report.unwatched().forEach(missing -> unseen.add(missing.name()));
     if (seen.isEmpty()) {
       return "Unknown: no member answered with figures.";
+    }
+    if (report.status() == WatchStatus.UNKNOWN) {
+      return "Unknown: " + report.whyUnknown() + ".";
     }
     return "Nothing was found in "
         + String.join(", ", sources)

@@ -290,7 +290,8 @@ class HttpListenerTest {
         new SidecarPages(
             new SidecarMetrics(ElectionTiming.DEFAULT),
             SidecarReports::healthy,
-            shown -> Heatmaps.day()),
+            shown -> Heatmaps.day(),
+            () -> {}),
         limits);
   }
 
@@ -405,7 +406,8 @@ class HttpListenerTest {
         new ListenOptions(host, port, null),
         new SidecarMetrics(ElectionTiming.DEFAULT),
         () -> null,
-        shown -> Heatmaps.day());
+        shown -> Heatmaps.day(),
+        () -> {});
   }
 
   private static String raw(String request) throws IOException {

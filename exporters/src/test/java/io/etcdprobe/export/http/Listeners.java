@@ -45,7 +45,7 @@ public final class Listeners {
     return HttpListener.start(
         options,
         WebConfigReloader.of(webConfig, FAST, InstantSource.system()),
-        new SidecarPages(metrics, () -> report, shown -> Heatmaps.day()),
+        new SidecarPages(metrics, () -> report, shown -> Heatmaps.day(), () -> {}),
         limits);
   }
 

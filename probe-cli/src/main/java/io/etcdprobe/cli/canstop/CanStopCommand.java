@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.cli.canstop.SidecarAnswer.Sidecar;
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -16,8 +15,10 @@ import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopPurpose;
+import io.etcdprobe.core.availability.StopVerdict;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.access.ClientUrl;
 import io.etcdprobe.watch.loop.Canary;
 import io.etcdprobe.watch.loop.MemberSources;
 import io.etcdprobe.watch.loop.Watch;
@@ -26,6 +27,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -48,15 +51,10 @@ import picocli.CommandLine.Spec;
       "",
       "  etcd-probe can-stop m2 --endpoints 10.0.0.1:2379 && ssh m2 reboot",
       "",
-      "Takes 5 to 10 seconds, and writes one small key meanwhile (--no-writes turns that off).",
+      "Says yes only with proof. Takes 5 to 15 seconds. Only --hold stores anything in etcd.",
       ""
     },
-    exitCodeList = {
-      "0:yes",
-      "1:yes, but read the reason first: it leads, or the others are slow",
-      "2:no",
-      "3:unknown, or wrong usage"
-    })
+    exitCodeList = {"0:yes", "2:no", "3:unknown, or wrong usage"})
 public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -81,8 +79,7 @@ public final class CanStopCommand extends ProbeCommand {
       paramLabel = "MEMBER",
       arity = "0..1",
       description =
-          "the member's name, identifier or one of its URLs (default: the one at the first"
-              + " endpoint)")
+          "the member's name, ID or one of its URLs (default: the member on this machine)")
   private @Nullable String member;
 
   @Option(
@@ -108,16 +105,16 @@ public final class CanStopCommand extends ProbeCommand {
       names = "--sidecar",
       paramLabel = "URL",
       description =
-          "take the answer from the latest report of the sidecar at this address"
-              + " (http://127.0.0.1:9579); certificates and user are then for the sidecar")
+          "have the sidecar at this address (http://127.0.0.1:9579) take the readings;"
+              + " certificates and user are then for the sidecar")
   private @Nullable String sidecar;
 
   @Option(
       names = "--fleet",
       paramLabel = "FILE|DIR",
       description =
-          "list the answers for all members of the clusters in FILE, or in the files in DIR; the"
-              + " exit status is then 0")
+          "list the answers for all members of the clusters in FILE, or in the files in DIR, and"
+              + " exit with the status of the worst")
   private @Nullable Path fleet;
 
   @Mixin
@@ -144,25 +141,25 @@ public final class CanStopCommand extends ProbeCommand {
     }
     if (sidecar != null) {
       refuseBeside("--sidecar", OF_SIDECARS);
-      return print(
-          new SidecarAnswer(Sidecar.at(sidecar, access), System::nanoTime, member, purpose(), wait)
-              .get(progress(), stop));
+      return print(gate(new Reports.OfSidecar(sidecar, access)).await(wait));
     }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
-    Question question =
-        new Question(member == null ? endpoints.getFirst().toString() : member, purpose());
+    purpose();
     holding.check();
     try (MemberSources sources = access.sources(settings);
-        Holds holds = new Holds(sources, endpoints, holding.holder())) {
-      if (holding.release()) {
-        return holding.giveBack(holds, member, System.out);
-      }
-      return print(live(sources, endpoints, question, holds));
+        Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
+      return holding.release()
+          ? holds.release(member, System.out)
+          : print(live(sources, endpoints, holds));
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }
+  }
+
+  private StopGate gate(Reports reports) throws UsageException {
+    return new StopGate(reports, member, purpose(), System::nanoTime, stop, progress());
   }
 
   /** Refuses options, and a member, that have no meaning here. */
@@ -186,9 +183,14 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  private StopAnswer live(
-      MemberSources sources, List<URI> endpoints, Question question, Holds holds)
+  private StopAnswer live(MemberSources sources, List<URI> endpoints, Holds holds)
       throws UsageException, ProbeException, InterruptedException {
+    URI first = endpoints.getFirst();
+    // Another machine's address may be a load balancer's, which leads to any member.
+    if (member == null && !LocalEndpoint.here(ClientUrl.of(first))) {
+      throw new UsageException(
+          "no endpoint is on this machine, so name the member: etcd-probe can-stop MEMBER");
+    }
     WatchOptions options =
         new WatchOptions(
             endpoints,
@@ -199,7 +201,9 @@ public final class CanStopCommand extends ProbeCommand {
             true,
             null);
     try (Watch watch = Watch.start(options, sources::source, null)) {
-      return new LiveAnswer(watch, question, holds, holding.time(), wait, progress()).get(stop);
+      StopGate gate = gate(new Reports.OfWatch(watch, first));
+      Duration hold = holding.time();
+      return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }
   }
 
@@ -217,14 +221,18 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   private int print(StopAnswer answer) throws IOException, ProbeException {
-    print(List.of(answer), StopText.line(answer) + "\n");
+    print(List.of(answer), StopText.full(answer));
     return ExitStatus.of(answer.verdict());
   }
 
-  /** The list is to plan by, so no answer in it is a failure. */
+  /** Prints a table, and returns the status of the worst answer in it. */
   private int list(List<StopAnswer> answers) throws IOException, ProbeException {
     print(answers, StopText.table(answers));
-    return ExitStatus.OK;
+    return ExitStatus.of(
+        answers.stream()
+            .map(StopAnswer::verdict)
+            .max(Comparator.naturalOrder())
+            .orElse(StopVerdict.UNKNOWN));
   }
 
   private void print(List<StopAnswer> answers, String text) throws IOException, ProbeException {

@@ -1,13 +1,9 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.DurationText;
-import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.text.OneLine;
-import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,11 +24,10 @@ final class HoldOptions {
       paramLabel = "TIME",
       converter = DurationText.class,
       description =
-          "after a yes, other callers get a no for all other members for this time, or until"
-              + " --release (key etcd-probe/hold)")
+          "after a yes, refuse stops of all other members for this time, or until --release")
   private @Nullable Duration time;
 
-  @Option(names = "--release", description = "end --hold before its time, once the member is back")
+  @Option(names = "--release", description = "release the hold, once the member is back")
   private boolean release;
 
   @Option(
@@ -68,28 +63,5 @@ final class HoldOptions {
     } catch (IOException unknown) {
       return "unknown host";
     }
-  }
-
-  /**
-   * Gives the permission back.
-   *
-   * @param member name or identifier of the member that it is for; null for any
-   * @return the exit status
-   */
-  int giveBack(Holds holds, @Nullable String member, PrintStream out) throws ProbeException {
-    StopHold hold = holds.present().orElse(null);
-    if (hold == null) {
-      out.println("nobody holds the permission to stop a member");
-      return ExitStatus.OK;
-    }
-    boolean meant = member == null || member.equals(hold.name()) || member.equals(hold.member());
-    boolean released = meant && holds.own(hold) && holds.release(hold);
-    out.println(
-        OneLine.of(
-            released
-                ? "released: any member may be stopped again"
-                : "not released: %s may stop %s until %s"
-                    .formatted(hold.holder(), hold.name(), hold.until())));
-    return released ? ExitStatus.OK : ExitStatus.CRITICAL;
   }
 }

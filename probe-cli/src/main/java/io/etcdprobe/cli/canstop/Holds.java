@@ -1,99 +1,227 @@
 package io.etcdprobe.cli.canstop;
 
+import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.availability.StopPurpose;
+import io.etcdprobe.core.availability.StopReason;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.text.OneLine;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.grpc.HoldKey;
 import io.etcdprobe.watch.loop.MemberSources;
+import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The permission to stop a member, reached through any endpoint that answers. */
+/** Takes and releases the cluster's hold, through the first endpoint that responds. */
 final class Holds implements AutoCloseable {
 
+  /** The endpoint that responded last comes first. */
   private final List<HoldKey> keys;
+
   private final String holder;
+  private final InstantSource clock;
 
   /**
-   * @param holder who asks
+   * @param holder the name that other callers see
    */
-  Holds(MemberSources sources, List<URI> endpoints, String holder) {
-    this.keys = endpoints.stream().map(sources::hold).toList();
+  Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
+    this.keys = new ArrayList<>(endpoints.stream().map(sources::hold).toList());
     this.holder = holder;
+    this.clock = clock;
+  }
+
+  /** Begins an attempt to take the hold for this long. */
+  Claim claim(Duration time) {
+    return new Claim(time);
   }
 
   /**
-   * Takes the permission for a member.
-   *
-   * @return the hold that is in force afterwards
+   * One attempt to take the hold. Unless it is kept, closing it releases a hold that it created. It
+   * never releases or shortens a hold from an earlier call.
    */
-  StopHold take(StopAnswer member, Duration time) throws ProbeException {
-    StopHold present = present().orElse(null);
-    if (present != null && !own(present, member)) {
-      return present;
+  final class Claim implements AutoCloseable {
+
+    private final Duration time;
+
+    /** The leases that this attempt created for itself alone. */
+    private final List<Long> leases = new ArrayList<>();
+
+    private Claim(Duration time) {
+      this.time = time;
     }
-    Instant until = Instant.now().plus(time).truncatedTo(ChronoUnit.SECONDS);
-    StopHold wanted = new StopHold(String.valueOf(member.id()), member.member(), holder, until);
-    return answer(key -> key.take(wanted, time));
+
+    /** Creates the hold unless this caller has it already; returns the answer with the outcome. */
+    StopAnswer take(StopAnswer yes) {
+      return write(yes, false);
+    }
+
+    /** Restarts the time of the hold and keeps it; returns the answer with the outcome. */
+    StopAnswer keep(StopAnswer yes) {
+      StopAnswer kept = write(yes, true);
+      return kept.allowed() ? kept : abandon(kept);
+    }
+
+    /** Returns the answer without the hold that closing will release. */
+    StopAnswer abandon(StopAnswer answer) {
+      StopHold hold = answer.hold();
+      return !leases.isEmpty() && hold != null && owns(hold, answer) ? answer.held(null) : answer;
+    }
+
+    private StopAnswer write(StopAnswer yes, boolean keep) {
+      try {
+        while (true) {
+          HoldKey.Entry present = read().orElse(null);
+          if (present != null && !owns(present.hold(), yes)) {
+            return yes.refused(present.hold());
+          }
+          if (present != null && !keep) {
+            return yes.held(present.hold());
+          }
+          StopHold written = replace(present, yes, keep);
+          if (written != null) {
+            return yes.held(written);
+          }
+        }
+      } catch (HoldException failed) {
+        return yes.with(unwritten(failed, yes));
+      }
+    }
+
+    /** Writes the hold with a new lease; returns null if another caller changed the key first. */
+    private @Nullable StopHold replace(
+        HoldKey.@Nullable Entry present, StopAnswer yes, boolean keep) throws HoldException {
+      Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+      Instant until = now.plus(time);
+      if (present != null && present.hold().until().isAfter(until)) {
+        until = present.hold().until();
+      }
+      StopHold hold = new StopHold(String.valueOf(yes.id()), yes.member(), holder, until);
+      long lease = answer(keys.getFirst().grant(Duration.between(now, until)));
+      // A write that times out may still happen. Revoking its lease would then delete the key.
+      boolean earlierCall = present != null && !leases.contains(present.lease());
+      if (!earlierCall) {
+        leases.add(lease);
+      }
+      if (!answer(keys.getFirst().write(hold, lease, present == null ? 0 : present.revision()))) {
+        leases.remove(Long.valueOf(lease));
+        revokeQuietly(lease);
+        return null;
+      }
+      if (keep) {
+        leases.remove(Long.valueOf(lease));
+      }
+      if (present != null && earlierCall) {
+        leases.add(present.lease());
+      }
+      return hold;
+    }
+
+    @Override
+    public void close() {
+      leases.forEach(Holds.this::revokeQuietly);
+    }
   }
 
-  /** The hold of somebody else or for another member; null if there is none. */
-  @Nullable StopHold other(StopAnswer member) throws ProbeException {
-    return present().filter(hold -> !hold.member().equals(member.id())).orElse(null);
+  /**
+   * An alarm blocks the hold as it blocks every write. A defragmentation or the removal of a
+   * corrupt member is the cure and takes no vote away, so it may go ahead. Two restarts could lose
+   * the quorum.
+   */
+  private static StopReason unwritten(HoldException failed, StopAnswer yes) {
+    if (!failed.alarm) {
+      return StopReason.unknown(String.valueOf(failed.getMessage()), null);
+    }
+    String text = "no hold can be taken while the alarm blocks writes";
+    return yes.purpose() == StopPurpose.Kind.DEFRAG || yes.purpose() == StopPurpose.Kind.REMOVE
+        ? StopReason.note(text, "work on one member at a time")
+        : StopReason.unknown(text, "leave out --hold, and restart one member at a time");
   }
 
-  /** Whether a hold is this caller's, for this member. */
-  boolean own(StopHold hold, StopAnswer member) {
-    return hold.holder().equals(holder) && hold.member().equals(member.id());
+  private boolean owns(StopHold hold, StopAnswer answer) {
+    return hold.holder().equals(holder) && hold.member().equals(answer.id());
   }
 
-  /** Whether a hold is this caller's. */
-  boolean own(StopHold hold) {
-    return hold.holder().equals(holder);
+  /**
+   * Releases this caller's hold.
+   *
+   * @param member the name or ID of the member that the hold must be for; null for any
+   * @param out receives one line
+   * @return the exit status
+   * @throws ProbeException if the key cannot be read or deleted
+   */
+  int release(@Nullable String member, PrintStream out) throws ProbeException {
+    try {
+      HoldKey.Entry entry = read().orElse(null);
+      if (entry == null) {
+        out.println("nothing to release: there is no hold");
+        return ExitStatus.OK;
+      }
+      StopHold hold = entry.hold();
+      boolean meant = member == null || member.equals(hold.name()) || member.equals(hold.member());
+      if (!meant || !hold.holder().equals(holder)) {
+        out.println(OneLine.of("not released: " + hold.text()));
+        return ExitStatus.CRITICAL;
+      }
+      answer(keys.getFirst().revoke(entry.lease()));
+      out.println(OneLine.of("released the hold for " + hold.name()));
+      return ExitStatus.OK;
+    } catch (HoldException failed) {
+      throw new ProbeException(String.valueOf(failed.getMessage()), failed);
+    }
   }
 
-  /** The hold in force; empty if there is none, or if the user may not read it. */
-  Optional<StopHold> present() throws ProbeException {
-    ReadResult<Optional<StopHold>> result = ask(HoldKey::read);
-    ReadError error = result.error();
-    return error != null && error.refusal() ? Optional.empty() : answered(result);
+  private Optional<HoldKey.Entry> read() throws HoldException {
+    return answer(anywhere(HoldKey::read));
   }
 
-  /** Gives a hold back. */
-  boolean release(StopHold hold) throws ProbeException {
-    return answer(key -> key.release(hold));
+  /** A lease that cannot be revoked ends by itself. */
+  private void revokeQuietly(long lease) {
+    anywhere(key -> key.revoke(lease));
   }
 
-  private <T> T answer(Function<HoldKey, ReadResult<T>> question) throws ProbeException {
-    return answered(ask(question));
+  /** Sends a request to one endpoint after the other; returns the last failure if all fail. */
+  private <T> ReadResult<T> anywhere(Function<HoldKey, ReadResult<T>> request) {
+    ReadResult<T> result = request.apply(keys.getFirst());
+    for (int i = 1; i < keys.size() && !result.ok(); i++) {
+      Collections.rotate(keys, -1);
+      result = request.apply(keys.getFirst());
+    }
+    return result;
   }
 
-  private static <T> T answered(ReadResult<T> result) throws ProbeException {
+  private static <T> T answer(ReadResult<T> result) throws HoldException {
     T answer = result.answer();
     if (answer == null) {
-      ReadError error = result.error();
-      throw new ProbeException(
-          "the permission to stop a member (key %s) cannot be reached: %s"
-              .formatted(HoldKey.KEY, error == null ? "" : error.text()));
+      throw new HoldException(Objects.requireNonNull(result.error()));
     }
     return answer;
   }
 
-  /** Asks one endpoint after the other until one answers; the last failure if none does. */
-  private <T> ReadResult<T> ask(Function<HoldKey, ReadResult<T>> question) {
-    ReadResult<T> result = question.apply(keys.getFirst());
-    for (int i = 1; i < keys.size() && !result.ok(); i++) {
-      result = question.apply(keys.get(i));
+  /** A failed request for the key. */
+  private static final class HoldException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Whether an alarm blocked the request. */
+    final boolean alarm;
+
+    HoldException(ReadError error) {
+      super(error.text());
+      this.alarm = error.alarm();
     }
-    return result;
   }
 
   @Override

@@ -7,73 +7,78 @@ import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopJudge;
 import io.etcdprobe.core.availability.StopPurpose;
 import io.etcdprobe.core.finding.WatchReport;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * What is asked: may this member be stopped for this purpose?
+ * Asks whether a member may be stopped for a purpose.
  *
- * @param member its name, identifier or one of its URLs
+ * @param member its name, ID or one of its URLs; empty if it is not known yet
  */
 record Question(String member, StopPurpose purpose) {
 
-  /** A member that has joined has a name in the cluster's list within this time. */
-  private static final long NAMED_NANOS = 10_000_000_000L;
+  /** Returns the answer by the latest readings of a report, whatever their age. */
+  StopAnswer estimate(WatchReport report) {
+    return answer(
+        report, (cluster, found) -> StopJudge.judge(report.time(), cluster, found, purpose));
+  }
 
-  /**
-   * Answers from a report.
-   *
-   * @throws UsageException if the cluster has no such member, or several
-   */
-  StopAnswer answer(WatchReport report) throws UsageException {
+  /** Returns the answer by the readings since a time of the report's clock, and by the hold. */
+  StopAnswer confirm(WatchReport report, Instant since) {
+    return answer(
+        report,
+        (cluster, found) -> StopJudge.confirm(report.time(), cluster, found, purpose, since));
+  }
+
+  private StopAnswer answer(
+      WatchReport report, BiFunction<ClusterAvailability, MemberAvailability, StopAnswer> judge) {
     ClusterAvailability cluster = report.availability();
     List<MemberAvailability> found = cluster == null ? List.of() : cluster.find(member);
-    if (found.size() == 1 && cluster != null) {
-      return StopJudge.judge(report.time(), cluster, found.getFirst(), purpose);
+    if (cluster != null && found.size() == 1) {
+      return judge.apply(cluster, found.getFirst());
     }
-    // raft's status has the identifiers of the members, and only the list has their names.
-    if (cluster == null
-        || !cluster.complete()
-        || cluster.members().stream().allMatch(each -> each.name().equals(each.id()))) {
-      return StopAnswer.unknown(
-          report.time(),
-          member,
-          purpose,
-          "the cluster's list of members is not available: no endpoint answers, or the user may not"
-              + " list members");
-    }
-    throw new UsageException(
-        found.isEmpty()
-            ? "'" + member + "' is no member; the cluster has " + names(cluster.members())
-            : found.size() + " members are called " + member + "; give one of " + ids(found));
+    String listError = cluster == null ? "there are no readings yet" : cluster.listError();
+    return StopAnswer.unknown(
+        report.time(),
+        member.isEmpty() ? "the sidecar's member" : member,
+        purpose,
+        listError != null
+            ? listError
+            : member.isEmpty()
+                ? "the sidecar has not identified its member; name the member"
+                : "no member has this name, but one that has just joined has no name yet");
   }
 
   /**
-   * Whether to ask again, as the member may be one that has only just joined: the cluster lists its
-   * name later.
+   * Checks that the cluster has exactly one such member, as far as the report shows.
    *
-   * @param waitedNanos since the first question, nanoseconds
-   * @param patience how long the caller waits for a yes
+   * @throws UsageException if it has none or several
    */
-  boolean mayBeUnnamed(WatchReport report, long waitedNanos, Duration patience) {
+  void check(WatchReport report) throws UsageException {
     ClusterAvailability cluster = report.availability();
-    return waitedNanos < Math.max(NAMED_NANOS, patience.toNanos())
-        && cluster != null
-        && cluster.hasUnnamed()
-        && cluster.find(member).isEmpty();
+    if (cluster == null || cluster.listError() != null || member.isEmpty()) {
+      return;
+    }
+    List<MemberAvailability> found = cluster.find(member);
+    if (found.size() > 1) {
+      throw new UsageException(
+          "'%s' matches several members; name one of %s".formatted(member, list(found)));
+    }
+    if (found.isEmpty() && !cluster.hasUnnamed()) {
+      throw new UsageException(
+          "'%s' is not a member; name one of %s".formatted(member, list(cluster.members())));
+    }
   }
 
-  private static String names(List<MemberAvailability> members) {
+  /** Lists the members by name, or by ID if names repeat. */
+  private static String list(List<MemberAvailability> members) {
+    boolean distinct =
+        members.stream().map(MemberAvailability::name).distinct().count() == members.size();
     return members.stream()
-        .map(MemberAvailability::name)
+        .map(each -> distinct ? each.name() : String.valueOf(each.id()))
         .sorted()
-        .collect(Collectors.joining(", "));
-  }
-
-  private static String ids(List<MemberAvailability> members) {
-    return members.stream()
-        .map(member -> String.valueOf(member.id()))
         .collect(Collectors.joining(", "));
   }
 }

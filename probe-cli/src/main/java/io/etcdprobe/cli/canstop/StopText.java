@@ -2,7 +2,6 @@ package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopReason;
-import io.etcdprobe.core.availability.StopVerdict;
 import io.etcdprobe.core.text.OneLine;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,16 +13,28 @@ final class StopText {
 
   private StopText() {}
 
-  /** {@code no: m2: 1 of 3 voting members would go on, and 2 are needed: m3 does not answer}. */
+  /** Returns the verdict with its reasons, such as {@code no: m2: m3 is not responding}. */
   static String line(StopAnswer answer) {
-    return OneLine.of(word(answer.verdict()) + ": " + answer.member() + ": " + reasons(answer));
+    List<StopReason> shown = answer.allowed() ? answer.reasons().subList(0, 1) : decisive(answer);
+    return OneLine.of(answer.verdict().key() + ": " + answer.member() + ": " + join(shown));
+  }
+
+  /** Returns the {@link #line}, and after a yes one more line for each note. */
+  static String full(StopAnswer answer) {
+    StringBuilder text = new StringBuilder(line(answer)).append('\n');
+    if (answer.allowed()) {
+      for (StopReason note : answer.reasons().subList(1, answer.reasons().size())) {
+        text.append("note: ").append(OneLine.of(reason(note))).append('\n');
+      }
+    }
+    return text.toString();
   }
 
   /** A table of answers, with a heading. */
   static String table(List<StopAnswer> answers) {
     int clusters = width(answers.stream().map(StopText::cluster).toList(), "cluster");
     int members = width(answers.stream().map(StopAnswer::member).toList(), "member");
-    int words = "yes, but".length();
+    int words = "unknown".length();
     StringBuilder table = new StringBuilder();
     row(table, "cluster", clusters, "member", members, "answer", words, "reason");
     for (StopAnswer answer : answers) {
@@ -33,9 +44,9 @@ final class StopText {
           clusters,
           OneLine.of(answer.member()),
           members,
-          word(answer.verdict()),
+          answer.verdict().key(),
           words,
-          OneLine.of(reasons(answer)));
+          OneLine.of(join(decisive(answer))));
     }
     return table.toString();
   }
@@ -72,23 +83,17 @@ final class StopText {
   }
 
   /** Only the reasons for the verdict: milder ones matter once these are gone. */
-  private static String reasons(StopAnswer answer) {
+  private static List<StopReason> decisive(StopAnswer answer) {
     return answer.reasons().stream()
         .filter(reason -> reason.verdict() == answer.verdict())
-        .map(StopText::reason)
-        .collect(Collectors.joining("; "));
+        .toList();
+  }
+
+  private static String join(List<StopReason> reasons) {
+    return reasons.stream().map(StopText::reason).collect(Collectors.joining("; "));
   }
 
   private static String reason(StopReason reason) {
     return reason.advice() == null ? reason.text() : reason.text() + " (" + reason.advice() + ")";
-  }
-
-  private static String word(StopVerdict verdict) {
-    return switch (verdict) {
-      case YES -> "yes";
-      case YES_BUT -> "yes, but";
-      case NO -> "no";
-      case UNKNOWN -> "unknown";
-    };
   }
 }

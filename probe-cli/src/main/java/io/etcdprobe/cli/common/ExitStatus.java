@@ -34,10 +34,10 @@ public final class ExitStatus {
     };
   }
 
+  /** Never returns 1, which is also the status of a JVM that failed to start. */
   public static int of(StopVerdict verdict) {
     return switch (verdict) {
       case YES -> OK;
-      case YES_BUT -> WARNING;
       case NO -> CRITICAL;
       case UNKNOWN -> UNKNOWN;
     };

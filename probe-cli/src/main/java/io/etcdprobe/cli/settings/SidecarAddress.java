@@ -18,16 +18,19 @@ public final class SidecarAddress {
    *
    * @param access certificates and user for the sidecar
    * @param oldest age of a report that still counts
+   * @param inspect whether the sidecar should take new readings for its next reports
    * @throws ProbeException if it gives none
    */
-  public static SidecarVerdict ask(String address, AccessOptions access, Duration oldest)
+  public static SidecarVerdict ask(
+      String address, AccessOptions access, Duration oldest, boolean inspect)
       throws UsageException, ProbeException, InterruptedException {
     try {
       return SidecarHttp.lastVerdict(
           access.credentials(),
           Endpoints.parse(List.of(address), false).getFirst(),
           access.timeout(),
-          oldest);
+          oldest,
+          inspect);
     } catch (UsageException refused) {
       throw new UsageException("--sidecar: " + refused.getMessage());
     } catch (SourceException silent) {

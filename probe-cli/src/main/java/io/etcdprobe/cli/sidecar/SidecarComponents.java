@@ -112,7 +112,9 @@ final class SidecarComponents implements AutoCloseable {
           SidecarListener.start(
               address,
               options.output().webConfig(),
-              wanted -> HttpListener.start(wanted, metrics, latest, this::heatmap));
+              wanted ->
+                  HttpListener.start(
+                      wanted, metrics, latest, this::heatmap, () -> cluster.watch().inspect()));
     }
   }
 

@@ -58,6 +58,6 @@ final class SidecarOption {
                 + other.longestName());
       }
     }
-    return SidecarAddress.ask(String.valueOf(address), access, SidecarHttp.OLDEST);
+    return SidecarAddress.ask(String.valueOf(address), access, SidecarHttp.OLDEST, false);
   }
 }

@@ -46,9 +46,9 @@ class RollingRestartTest {
       try {
         for (String member : List.of("m1", "m2", "m3", "m4", "m5")) {
           StopAnswer answer = cluster.ask(member, Duration.ofMinutes(5), Duration.ofMinutes(1));
-          assertThat(answer.verdict().allows()).as(StopText.line(answer)).isTrue();
+          assertThat(answer.allowed()).as(StopText.line(answer)).isTrue();
           if (answer.successor() != null) {
-            cluster.moveLeadership(member, String.valueOf(answer.reasons().getLast().advice()));
+            cluster.moveLeadership(answer);
           }
           cluster.stop(member);
           cluster.start(member);

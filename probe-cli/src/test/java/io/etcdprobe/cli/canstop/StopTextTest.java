@@ -32,7 +32,7 @@ class StopTextTest {
         answer(
             "m1",
             StopVerdict.NO,
-            new StopReason(StopVerdict.YES_BUT, "it leads", "move the leadership first"),
+            new StopReason(StopVerdict.YES, "it leads", "move the leadership first"),
             new StopReason(StopVerdict.NO, "m3 is being defragmented", null),
             new StopReason(StopVerdict.NO, "an alarm is raised", "disarm it"));
 
@@ -41,22 +41,34 @@ class StopTextTest {
   }
 
   @Test
+  void printsEachNoteOfAYesOnItsOwnLine() {
+    StopAnswer yes =
+        answer(
+            "m1",
+            StopVerdict.YES,
+            StopReason.note("2 remain", null),
+            StopReason.note("it leads", "move it"));
+
+    assertThat(StopText.full(yes)).isEqualTo("yes: m1: 2 remain\nnote: it leads (move it)\n");
+  }
+
+  @Test
   void shouldListTheMembersOfManyClusters() {
-    StopReason leads = new StopReason(StopVerdict.YES_BUT, "it leads", null);
+    StopReason leads = new StopReason(StopVerdict.YES, "it leads", null);
     StopReason nobody = new StopReason(StopVerdict.UNKNOWN, "no member\nanswers", null);
 
     String table =
         StopText.table(
             List.of(
-                answer("m1", StopVerdict.YES_BUT, leads).of("production-1"),
+                answer("m1", StopVerdict.YES, leads).of("production-1"),
                 answer("-", StopVerdict.UNKNOWN, nobody).of("b")));
 
     assertThat(table)
         .isEqualTo(
             """
-            cluster       member  answer    reason
-            production-1  m1      yes, but  it leads
-            b             -       unknown   no member answers
+            cluster       member  answer   reason
+            production-1  m1      yes      it leads
+            b             -       unknown  no member answers
             """);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.availability.StopAnswer;
 import io.etcdprobe.core.availability.StopVerdict;
 import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -15,18 +16,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares the answer with what happens: real clusters in many states are asked about a member,
  * which is then killed. Writes go on if one succeeds within some election timeouts.
  */
-@FullTier("ten real clusters that go through thirty states")
+@FullTier("real clusters that go through fifty states")
 @HighPriority
 class StopTruthTest {
 
@@ -52,7 +56,7 @@ class StopTruthTest {
           + " ok ok ok learner full: m2";
 
   private static final int AT_ONCE = 4;
-  private static final Duration ELECTIONS = Duration.ofSeconds(5);
+  private static final Duration ELECTIONS = Duration.ofSeconds(8);
 
   @TempDir(factory = MemoryDirectory.class)
   Path data;
@@ -61,7 +65,7 @@ class StopTruthTest {
   private record Outcome(String state, StopAnswer answer, boolean writes) {
 
     boolean falseYes() {
-      return answer.verdict().allows() && !writes;
+      return answer.allowed() && !writes;
     }
 
     boolean falseNo() {
@@ -100,6 +104,156 @@ class StopTruthTest {
         .hasSizeLessThanOrEqualTo(2);
   }
 
+  /** A fault that a test injects into a healthy cluster which m1 leads. */
+  private interface Fault {
+    void inject(TroubledCluster cluster) throws Exception;
+  }
+
+  /**
+   * Asks about each member under the fault, and then kills each in turn under the same fault.
+   *
+   * @return the verdicts, such as {@code no yes yes}
+   */
+  private static String verdicts(
+      TroubledCluster cluster, String state, Fault fault, String... members) throws Exception {
+    cluster.heal();
+    fault.inject(cluster);
+    Map<String, StopAnswer> answers = answers(cluster, List.of(members));
+    List<String> verdicts = new ArrayList<>();
+    for (String member : members) {
+      StopAnswer answer = Objects.requireNonNull(answers.get(member));
+      if (!verdicts.isEmpty()) {
+        cluster.heal();
+        fault.inject(cluster);
+      }
+      cluster.stop(member);
+      Outcome outcome = new Outcome(state + ": " + member, answer, cluster.writes(ELECTIONS));
+      System.out.println(outcome);
+      assertThat(outcome.falseYes()).as("%s", outcome).isFalse();
+      verdicts.add(answer.verdict().key() + (outcome.writes() ? "" : "(outage)"));
+    }
+    return String.join(" ", verdicts);
+  }
+
+  /**
+   * The leader may be stopped only if its followers reach each other. A follower that is cut from
+   * the leader does not serve, so it is not counted, although it could vote once the leader is
+   * gone.
+   */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void refusesWhereACutLinkWouldCostTheQuorum(EtcdBuild build) throws Exception {
+    build.require();
+    List<Future<List<String>>> running = new ArrayList<>();
+    try (ExecutorService clusters = Executors.newCachedThreadPool()) {
+      for (Relay.Fate fate : List.of(Relay.Fate.SILENT, Relay.Fate.REJECTED)) {
+        running.add(clusters.submit(() -> cuts(build, fate)));
+      }
+    }
+    for (Future<List<String>> each : running) {
+      assertThat(each.get())
+          .containsExactly("no(outage) yes yes", "no yes no(outage)", "no no(outage) yes");
+    }
+  }
+
+  private List<String> cuts(EtcdBuild build, Relay.Fate fate) throws Exception {
+    List<String> verdicts = new ArrayList<>();
+    // Without pre-vote, which is off in 3.4, a member that is cut from the leader deposes it.
+    try (TroubledCluster cluster =
+        new TroubledCluster(
+            build, Files.createTempDirectory(data, "cluster"), 3, "--pre-vote=true")) {
+      cluster.relayPeers();
+      for (List<String> pair :
+          List.of(List.of("m2", "m3"), List.of("m1", "m2"), List.of("m1", "m3"))) {
+        Fault cut = it -> it.cut(pair.getFirst(), pair.getLast(), fate);
+        verdicts.add(verdicts(cluster, pair + " " + fate, cut, "m1", "m2", "m3"));
+      }
+    }
+    return verdicts;
+  }
+
+  @Test
+  void stopsTheLeaderOfFiveIfOneFollowerStillReachesAQuorum() throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 5)) {
+      cluster.relayPeers();
+      Fault one = it -> it.cut("m2", "m3", Relay.Fate.SILENT);
+      Fault twoHalves =
+          it -> {
+            for (String left : List.of("m2", "m3")) {
+              it.cut(left, "m4", Relay.Fate.SILENT);
+              it.cut(left, "m5", Relay.Fate.SILENT);
+            }
+          };
+
+      assertThat(verdicts(cluster, "one cut", one, "m1")).isEqualTo("yes");
+      assertThat(verdicts(cluster, "two halves", twoHalves, "m1")).isEqualTo("no(outage)");
+    }
+  }
+
+  /** With 1.2s for each fdatasync some writes still succeed, so only the verdict is checked. */
+  @Test
+  void refusesWhereASurvivorIsTooSlowOrHangs() throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 3)) {
+      for (String state : List.of("slower", "stuck")) {
+        assertThat(
+                verdicts(cluster, state, it -> it.become(List.of("ok", "ok", state)), "m2", "m3"))
+            .matches("no(\\(outage\\))? yes");
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void refusesWhereAnExpiredCertificateKeepsTheMemberOut(EtcdBuild build) throws Exception {
+    PeerTls tls = new PeerTls(Files.createTempDirectory(data, "tls"));
+    try (TroubledCluster cluster =
+        new TroubledCluster(build, data, 3, tls.flags().toArray(String[]::new))) {
+      assertThat(cluster.ask("m2", null, Duration.ZERO).verdict()).isEqualTo(StopVerdict.YES);
+      tls.expire();
+
+      assertThat(StopText.line(cluster.ask("m2", null, Duration.ZERO)))
+          .startsWith("no: m2: ")
+          .contains("the peer certificate of m2 expired at 2021-01-01T00:00:00Z");
+      cluster.stop("m2");
+      cluster.start("m2");
+      assertThat(cluster.writesThrough("m2", ELECTIONS)).as("with the expired one").isFalse();
+      tls.renew();
+      assertThat(cluster.writesThrough("m2", Duration.ofMinutes(1))).as("once renewed").isTrue();
+    }
+  }
+
+  /** m3 holds another value: first at another revision, then at the same one as the others. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void stopsNoGoodMemberWhileMembersHoldDifferentData(EtcdBuild build) throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(build, data, 3)) {
+      EtcdCluster members = cluster.members();
+      Path empty = snapshot(members, "empty");
+      members.member(0).ctl("put", "key", "good");
+      Path good = snapshot(members, "good");
+      members.restore(empty, empty, empty);
+      members.member(0).ctl("put", "key", "evil");
+
+      for (Path other : List.of(empty, snapshot(members, "evil"))) {
+        members.restore(good, good, other);
+        assertThat(members.member(2).ctl("get", "key")).doesNotContain("good");
+        Map<String, StopAnswer> answers = answers(cluster, List.of("m2", "m3"));
+
+        assertThat(StopText.line(Objects.requireNonNull(answers.get("m2"))))
+            .startsWith("no: m2: the data of m3 differs from that of the majority");
+        assertThat(StopText.line(Objects.requireNonNull(answers.get("m3")))).startsWith("yes");
+      }
+    }
+  }
+
+  private Path snapshot(EtcdCluster members, String name) throws Exception {
+    Path file = data.resolve(name + ".db");
+    // A linearizable read, so that the member has applied everything.
+    members.member(0).ctl("get", "key");
+    members.member(0).ctl("snapshot", "save", file.toString());
+    return file;
+  }
+
   private List<Outcome> outcomes(EtcdBuild build, String states) throws Exception {
     List<Outcome> outcomes = new ArrayList<>();
     List<String> order = List.of(states.split(", ", -1));
@@ -114,9 +268,6 @@ class StopTruthTest {
           String member = asked.getKey();
           StopAnswer answer = asked.getValue();
           cluster.become(wanted);
-          if (answer.successor() != null) {
-            cluster.moveLeadership(member, String.valueOf(answer.reasons().getLast().advice()));
-          }
           cluster.stop(member);
           Outcome outcome =
               new Outcome(

@@ -7,6 +7,7 @@ import io.etcdprobe.core.availability.StopPurpose;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.access.Credentials;
 import io.etcdprobe.watch.loop.Canary;
@@ -15,6 +16,8 @@ import io.etcdprobe.watch.loop.MetricsEndpoints;
 import io.etcdprobe.watch.loop.Watch;
 import io.etcdprobe.watch.loop.WatchOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,11 +25,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -34,10 +41,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A real cluster whose members m1, m2, ... go from one state to the next: {@code ok}, {@code down},
- * {@code paused}, {@code slow} (300 ms an fdatasync) and {@code stuck} (5 s). After them may
- * follow, at the end, a member that is added, called n: {@code learner}, {@code joining} (a voter
- * whose disk delays its start) or {@code new} (a voter that is never started). {@code full} raises
- * an alarm.
+ * {@code paused}, or with fdatasyncs that are {@code slow} (300ms), {@code slower} (1.2s) or {@code
+ * stuck} (5s). After them may follow a member that is added, called n: {@code learner}, {@code
+ * joining} (a voter whose disk delays its start) or {@code new} (a voter that is never started).
+ * {@code full} raises an alarm.
  */
 final class TroubledCluster implements AutoCloseable {
 
@@ -52,16 +59,22 @@ final class TroubledCluster implements AutoCloseable {
   /** The state of each member. */
   private final List<String> present;
 
+  private final List<Relay> relays = new ArrayList<>();
+
+  /** The fate of the links that are cut, by the IDs at their two ends. */
+  private final Map<Set<String>, Relay.Fate> cuts = new ConcurrentHashMap<>();
+
   private @Nullable EtcdMember added;
 
   /** Starts the members, all of them {@code ok}. */
-  TroubledCluster(EtcdBuild build, Path directory, int size)
+  TroubledCluster(EtcdBuild build, Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this.directory = directory;
     // The check refuses new members until the others have been connected for five seconds.
-    cluster =
-        new EtcdCluster(
-            build, directory, size, "--log-level=error", "--strict-reconfig-check=false");
+    List<String> all =
+        new ArrayList<>(List.of("--log-level=error", "--strict-reconfig-check=false"));
+    all.addAll(List.of(flags));
+    cluster = new EtcdCluster(build, directory, size, all.toArray(String[]::new));
     present = new CopyOnWriteArrayList<>(Collections.nCopies(size, "ok"));
   }
 
@@ -101,7 +114,7 @@ final class TroubledCluster implements AutoCloseable {
       }
       case "joining" -> add(false, 4_000_000);
       case "new" -> cluster.member(0).ctl("member", "add", "n", "--peer-urls=http://127.0.0.1:1");
-      case "full" -> post(cluster.url(0) + "/v3/maintenance/alarm", alarm());
+      case "full" -> cluster.member(0).raiseAlarm("NOSPACE");
       default -> throw new IllegalArgumentException(state);
     }
   }
@@ -117,15 +130,12 @@ final class TroubledCluster implements AutoCloseable {
     }
   }
 
-  private static String alarm() {
-    return "{\"action\":\"ACTIVATE\",\"memberID\":\"0\",\"alarm\":\"NOSPACE\"}";
-  }
-
   private void trouble(EtcdMember member, String state) throws IOException, InterruptedException {
     switch (state) {
       case "down" -> member.kill();
       case "paused" -> member.halt();
       case "slow" -> delay(member.pid(), 300_000);
+      case "slower" -> delay(member.pid(), 1_200_000);
       case "stuck" -> delay(member.pid(), 5_000_000);
       default -> {}
     }
@@ -162,6 +172,77 @@ final class TroubledCluster implements AutoCloseable {
     added = cluster.member(0).add("n", learner, micros == 0 ? List.of() : tracer(micros, "-D"));
   }
 
+  /** Returns the members that the cluster began with. */
+  EtcdCluster members() {
+    return cluster;
+  }
+
+  /** Restarts the members with a relay at each peer URL, so that links can be cut. */
+  void relayPeers() throws IOException, InterruptedException {
+    for (EtcdMember member : cluster.members()) {
+      String id = member.id();
+      int port = URI.create(member.flag("--listen-peer-urls")).getPort();
+      InetSocketAddress behind =
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
+      member.kill();
+      relays.add(
+          new Relay(
+              port,
+              () -> behind,
+              from -> cuts.getOrDefault(Set.copyOf(List.of(from, id)), Relay.Fate.PASSES)));
+      member.restart("--listen-peer-urls=http://127.0.0.1:" + behind.getPort());
+      EtcdMember.awaitHealthy(member.url());
+    }
+  }
+
+  /** Cuts the link between two members; see {@link #relayPeers}. */
+  void cut(String one, String other, Relay.Fate fate) throws IOException, InterruptedException {
+    cuts.put(Set.of(cluster.member(index(one)).id(), cluster.member(index(other)).id()), fate);
+  }
+
+  /** Repairs all links and members, lets m1 lead, and waits until all members are connected. */
+  void heal() throws IOException, InterruptedException {
+    if (!cuts.isEmpty()) {
+      cuts.clear();
+      for (Relay relay : relays) {
+        relay.reset();
+      }
+    }
+    become(Collections.nCopies(cluster.members().size(), "ok"));
+    for (EtcdMember member : cluster.members()) {
+      EtcdMember.awaitHealthy(member.url());
+    }
+    cluster.lead(0);
+    long begun = System.nanoTime();
+    while (!connected()) {
+      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+        throw new IOException("the members do not connect to each other");
+      }
+      TimeUnit.MILLISECONDS.sleep(100);
+    }
+  }
+
+  private boolean connected() throws IOException, InterruptedException {
+    for (EtcdMember member : cluster.members()) {
+      HttpRequest metrics = HttpRequest.newBuilder(URI.create(member.url() + "/metrics")).build();
+      long peers =
+          HTTP.send(metrics, HttpResponse.BodyHandlers.ofString())
+              .body()
+              .lines()
+              .filter(line -> line.matches("etcd_network_active_peers.* 1"))
+              .count();
+      if (peers < cluster.members().size() - 1) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether a member accepts a write within this time. */
+  boolean writesThrough(String name, Duration time) throws InterruptedException {
+    return writes(List.of(cluster.member(index(name))), "a", time);
+  }
+
   private List<URI> endpoints() {
     return cluster.members().stream().map(EtcdMember::endpoint).toList();
   }
@@ -178,25 +259,32 @@ final class TroubledCluster implements AutoCloseable {
     try (MemberSources sources =
             new MemberSources(
                 Credentials.of(Access.PLAIN), Duration.ofSeconds(2), MetricsEndpoints.NONE);
-        Holds holds = new Holds(sources, endpoints(), "test");
+        Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system());
         Watch watch = Watch.start(options, sources::source, null)) {
-      Question question = new Question(member, StopPurpose.RESTART);
-      return new LiveAnswer(watch, question, holds, hold, wait, waiting -> {})
-          .get(new CountDownLatch(1));
+      StopGate gate =
+          new StopGate(
+              new Reports.OfWatch(watch, endpoints().getFirst()),
+              member,
+              StopPurpose.RESTART,
+              System::nanoTime,
+              new CountDownLatch(1),
+              waiting -> {});
+      return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }
   }
 
   /** Gives the permission back. */
   void release() throws Exception {
     try (MemberSources sources = new MemberSources(Access.PLAIN, Duration.ofSeconds(2));
-        Holds holds = new Holds(sources, endpoints(), "test")) {
-      assertThat(holds.release(holds.present().orElseThrow())).isTrue();
+        Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system())) {
+      assertThat(holds.release(null, System.out)).isZero();
     }
   }
 
   /** Moves the leadership, as the answer advises. */
-  void moveLeadership(String from, String advice) throws IOException, InterruptedException {
-    cluster.member(index(from)).ctl("move-leader", advice.replaceFirst(".* ", ""));
+  void moveLeadership(StopAnswer answer) throws IOException, InterruptedException {
+    String advice = String.valueOf(answer.reasons().getLast().advice());
+    cluster.member(index(answer.member())).ctl("move-leader", advice.replaceFirst(".* ", ""));
   }
 
   /** Kills a member as a power cut would. */
@@ -238,10 +326,15 @@ final class TroubledCluster implements AutoCloseable {
 
   /** The same for a key. */
   boolean writes(String key, Duration time) throws InterruptedException {
+    return writes(cluster.members(), key, time);
+  }
+
+  private boolean writes(List<EtcdMember> through, String key, Duration time)
+      throws InterruptedException {
     String name = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
     long deadline = System.nanoTime() + time.toNanos();
     while (System.nanoTime() - deadline < 0) {
-      for (EtcdMember member : running()) {
+      for (EtcdMember member : running().stream().filter(through::contains).toList()) {
         try {
           if (post(member.url() + "/v3/kv/put", "{\"key\":\"" + name + "\",\"value\":\"Yg==\"}")) {
             return true;
@@ -265,7 +358,10 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
+    for (Relay relay : relays) {
+      relay.close();
+    }
     for (Process process : processes) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

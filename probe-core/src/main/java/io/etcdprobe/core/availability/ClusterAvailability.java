@@ -1,20 +1,40 @@
 package io.etcdprobe.core.availability;
 
 import io.etcdprobe.core.member.Alarm;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What matters about a cluster if one of its members is to be stopped.
  *
- * @param complete whether these are all members. If the cluster's list is not available, there may
- *     be more
+ * @param listError why the cluster's member list could not be read; null if it was read. Without it
+ *     there may be more members
  * @param members in the order of the cluster's list
  * @param alarmsSeen whether a raised alarm would be seen
  * @param alarms that are raised
+ * @param version the minor version that the members have agreed on, such as 3.5; null if unknown
+ * @param comparing whether the members' data is being compared by hash
+ * @param hold the latest read of the hold; null unless a can-stop command has just asked
  */
 public record ClusterAvailability(
-    boolean complete, List<MemberAvailability> members, boolean alarmsSeen, List<Alarm> alarms) {
+    @Nullable String listError,
+    List<MemberAvailability> members,
+    boolean alarmsSeen,
+    List<Alarm> alarms,
+    @Nullable String version,
+    boolean comparing,
+    @Nullable HoldReading hold) {
+
+  /**
+   * One read of the key behind can-stop --hold.
+   *
+   * @param time when it was requested, UTC
+   * @param held the hold in force; null if there is none or the read failed
+   * @param error why the read failed; null if it did not
+   */
+  public record HoldReading(Instant time, @Nullable StopHold held, @Nullable String error) {}
 
   /** Takes copies of the lists. */
   public ClusterAvailability {

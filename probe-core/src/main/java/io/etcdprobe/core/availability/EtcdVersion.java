@@ -28,9 +28,14 @@ public record EtcdVersion(int major, int minor, int patch) implements Comparable
         : Optional.empty();
   }
 
-  /** Whether it has the data format of the other one, which only a new minor version changes. */
-  boolean sameMinor(EtcdVersion other) {
-    return major == other.major && minor == other.minor;
+  /** Returns the major and minor part of a version, such as {@code 3.5}; empty if it is none. */
+  public static String seriesOf(String text) {
+    return parse(text).map(EtcdVersion::series).orElse("");
+  }
+
+  /** Returns the first release of its minor version, which determines the data format. */
+  EtcdVersion firstOfSeries() {
+    return new EtcdVersion(major, minor, 0);
   }
 
   /** {@code 3.5}. */

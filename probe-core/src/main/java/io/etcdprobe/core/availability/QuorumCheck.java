@@ -1,34 +1,47 @@
 package io.etcdprobe.core.availability;
 
+import static io.etcdprobe.core.availability.MemberAvailability.names;
+
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Whether enough voting members go on without this one. A majority of all listed voters has to
- * confirm each write, those that are down or were never started included (Raft, section 5.3).
+ * Checks that enough voting members remain without this one. A majority of all listed voters has to
+ * confirm each write, including those that are down or were never started (Raft, section 5.3).
  */
 final class QuorumCheck {
 
+  private final ClusterAvailability cluster;
   private final MemberAvailability member;
   private final StopPurpose purpose;
-  private final boolean complete;
+  private final Instant notBefore;
 
-  /** The voters, the member included if it votes. */
+  /** The voters, including the member if it votes. */
   private final List<MemberAvailability> voters;
 
   private final List<MemberAvailability> others;
 
-  /** Voters that are needed now, and once the member was removed. */
+  /** The quorum now, and after the member was stopped or removed. */
   private final int needed;
 
   private final int neededThen;
 
-  QuorumCheck(ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
+  /**
+   * @param notBefore readings that were requested earlier prove nothing
+   */
+  QuorumCheck(
+      ClusterAvailability cluster,
+      MemberAvailability member,
+      StopPurpose purpose,
+      Instant notBefore) {
+    this.cluster = cluster;
     this.member = member;
     this.purpose = purpose;
-    complete = cluster.complete();
+    this.notBefore = notBefore;
     voters = cluster.voters();
     others = voters.stream().filter(voter -> !voter.equals(member)).toList();
     needed = quorum(voters);
@@ -39,148 +52,157 @@ final class QuorumCheck {
     return voters.size() / 2 + 1;
   }
 
-  /** Why the member may not be stopped, or only with care; empty if it may. */
+  /** Returns the reasons against the stop, and notes. */
   List<StopReason> check() {
-    if (!complete) {
-      return List.of(
-          new StopReason(
-              StopVerdict.UNKNOWN,
-              "the cluster's list of members is not available, so its quorum is unknown",
-              "give endpoints that answer, and a user that may list members"));
+    if (cluster.listError() != null) {
+      return List.of(StopReason.unknown(cluster.listError(), null));
     }
-    List<StopReason> broken = lacking(voters, needed, "the cluster cannot take writes now: ");
+    List<StopReason> broken = lacking(voters, needed, "the cluster has no proven quorum: ");
     if (!broken.isEmpty()) {
       return broken;
     }
-    if (leaderless()) {
+    if (voters.stream().noneMatch(voter -> voter.leader() && voter.votes())) {
+      String text = "the cluster has no working leader";
       return List.of(
-          new StopReason(
-              voters.stream().anyMatch(voter -> voter.service() == ServingState.UNKNOWN)
-                  ? StopVerdict.UNKNOWN
-                  : StopVerdict.NO,
-              "no member that serves leads the cluster",
-              null));
+          voters.stream().anyMatch(QuorumCheck::unchecked)
+              ? StopReason.unknown(text, null)
+              : StopReason.no(text, null));
     }
     return member.learner() ? List.of() : purpose.stops() ? stopped() : defragmented();
-  }
-
-  private boolean leaderless() {
-    return voters.stream().noneMatch(voter -> voter.leader() && voter.votes());
   }
 
   private List<StopReason> stopped() {
     if (others.isEmpty()) {
       return List.of(
-          new StopReason(
-              StopVerdict.NO,
-              "it is the only voting member: "
-                  + (purpose.removes()
-                      ? "nobody would have the data"
-                      : "nothing is served without it"),
-              "add members first, or plan an interruption"));
+          StopReason.no(
+              "it is the only voting member, so "
+                  + (purpose.removes() ? "the data would be lost" : "etcd would be unavailable"),
+              "add members first, or plan downtime"));
     }
     List<StopReason> lacking = lacking(others, neededThen, "");
     if (!lacking.isEmpty()) {
       return lacking;
     }
-    List<StopReason> reasons = new ArrayList<>();
-    List<MemberAvailability> impaired =
-        others.stream().filter(voter -> voter.votes() && voter.impairment() != null).toList();
-    if (serving(others) - impaired.size() < neededThen) {
-      reasons.add(
-          new StopReason(
-              StopVerdict.YES_BUT,
-              "writes would depend on "
-                  + impaired.stream()
-                      .map(voter -> voter.name() + " (" + voter.impairment() + ")")
-                      .collect(Collectors.joining(", ")),
-              "mend that first"));
+    List<MemberAvailability> able = where(others, MemberAvailability::keepsUp);
+    if (able.size() < neededThen) {
+      List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
+      return List.of(
+          StopReason.no(
+              "the remaining members are too slow to carry the cluster: " + impairments(slow),
+              null));
+    }
+    List<StopReason> reasons = new ArrayList<>(stale(able, neededThen));
+    if (member.leader()) {
+      reasons.addAll(ElectionCheck.check(cluster, able, neededThen, notBefore));
+    }
+    List<MemberAvailability> impaired = where(able, voter -> voter.impairment() != null);
+    if (able.size() - impaired.size() < neededThen) {
+      reasons.add(StopReason.note("writes will depend on " + impairments(impaired), null));
     }
     if (purpose.removes() && member.votes() && serving(others) == neededThen) {
       reasons.add(
-          new StopReason(
-              StopVerdict.YES_BUT,
-              "the cluster of " + others.size() + " that remains can lose no member",
-              "add the new member first, as a learner, and promote it"));
+          StopReason.note(
+              "the remaining cluster of " + others.size() + " tolerates no failure",
+              "add the replacement soon, as a learner, and promote it"));
     }
     return reasons;
   }
 
   private List<StopReason> defragmented() {
-    List<StopReason> reasons = new ArrayList<>();
-    others.stream()
-        .filter(voter -> voter.service() == ServingState.DEFRAGMENTING)
-        .forEach(
-            voter ->
-                reasons.add(
-                    new StopReason(
-                        StopVerdict.NO, voter.name() + " " + voter.service().text(), null)));
-    if (reasons.isEmpty() && serving(others) < needed) {
+    List<MemberAvailability> busy =
+        where(others, voter -> voter.service().state() == ServingState.DEFRAGMENTING);
+    if (!busy.isEmpty()) {
+      return List.of(StopReason.no(states(busy), null));
+    }
+    List<StopReason> reasons =
+        new ArrayList<>(stale(where(voters, MemberAvailability::votes), needed));
+    if (serving(others) < needed) {
       reasons.add(
-          new StopReason(
-              StopVerdict.YES_BUT,
-              serving(others) == 0
-                  ? "no other member answers requests meanwhile"
-                  : "only "
-                      + names(others, MemberAvailability::votes)
-                      + " answers requests meanwhile",
+          StopReason.note(
+              (serving(others) == 0
+                      ? "no other member"
+                      : "only " + names(where(others, MemberAvailability::votes)))
+                  + " serves requests meanwhile",
               "do it at a quiet time"));
     }
     return reasons;
   }
 
-  /** Why these voters are not enough; empty if they are. */
-  private List<StopReason> lacking(List<MemberAvailability> them, int quorum, String what) {
+  /** Returns a reason if fewer than a quorum of these voters are proven by recent readings. */
+  private List<StopReason> stale(List<MemberAvailability> them, int quorum) {
+    List<MemberAvailability> stale =
+        where(
+            them,
+            voter ->
+                Objects.requireNonNullElse(voter.service().since(), Instant.MIN)
+                    .isBefore(notBefore));
+    return them.size() - stale.size() >= quorum
+        ? List.of()
+        : List.of(StopReason.unknown("there are no current readings of " + names(stale), null));
+  }
+
+  /** Returns why these voters are not enough; empty if they are. */
+  private List<StopReason> lacking(List<MemberAvailability> them, int quorum, String prefix) {
     int serving = serving(them);
     if (serving >= quorum) {
       return List.of();
     }
-    Predicate<MemberAvailability> unseen = voter -> voter.service() == ServingState.UNKNOWN;
-    long unknown = them.stream().filter(unseen).count();
-    String why =
-        them.stream()
-            .filter(voter -> !voter.votes())
-            .map(voter -> voter.name() + " " + voter.service().text())
-            .collect(Collectors.joining(", "));
+    String why = states(where(them, voter -> !voter.votes()));
+    String verb = them.equals(voters) ? (serving == 1 ? "serves" : "serve") : "would remain";
+    String text = prefix + count(serving, them, verb, quorum) + (why.isEmpty() ? "" : ": " + why);
     return List.of(
-        new StopReason(
-            serving + unknown >= quorum ? StopVerdict.UNKNOWN : StopVerdict.NO,
-            what
-                + serving
-                + " of "
-                + (purpose.removes() ? them : voters).size()
-                + " voting members "
-                + (them.equals(voters) ? "serve" + (serving == 1 ? "s" : "") : "would go on")
-                + ", and "
-                + quorum
-                + (quorum == 1 ? " is" : " are")
-                + " needed"
-                + (why.isEmpty() ? "" : ": " + why),
-            null));
+        serving + where(them, QuorumCheck::unchecked).size() >= quorum
+            ? StopReason.unknown(text, null)
+            : StopReason.no(text, null));
+  }
+
+  /** Returns why the member may be stopped. */
+  String margin() {
+    if (member.learner()) {
+      return "it does not vote";
+    }
+    return purpose.stops()
+        ? count(serving(others), others, "remain", neededThen)
+        : count(serving(voters), voters, "serve", needed);
+  }
+
+  private String count(int serving, List<MemberAvailability> them, String verb, int quorum) {
+    return "%d of %d voting members %s, and %d %s needed"
+        .formatted(
+            serving,
+            (purpose.removes() ? them : voters).size(),
+            verb,
+            quorum,
+            quorum == 1 ? "is" : "are");
+  }
+
+  private static boolean unchecked(MemberAvailability voter) {
+    return voter.service().state() == ServingState.UNKNOWN;
   }
 
   private static int serving(List<MemberAvailability> voters) {
-    return (int) voters.stream().filter(MemberAvailability::votes).count();
+    return where(voters, MemberAvailability::votes).size();
   }
 
-  private static String names(
-      List<MemberAvailability> voters, Predicate<MemberAvailability> wanted) {
-    return voters.stream()
-        .filter(wanted)
-        .map(MemberAvailability::name)
+  private static List<MemberAvailability> where(
+      List<MemberAvailability> members, Predicate<MemberAvailability> wanted) {
+    return members.stream().filter(wanted).toList();
+  }
+
+  private static String states(List<MemberAvailability> members) {
+    return members.stream()
+        .map(
+            each ->
+                each.name()
+                    + " "
+                    + each.service().state().text()
+                    + (each.service().error() == null ? "" : " (" + each.service().error() + ")"))
         .collect(Collectors.joining(", "));
   }
 
-  /** Why it may be stopped. */
-  String margin() {
-    return member.learner()
-        ? "it does not vote"
-        : serving(others)
-            + " of "
-            + (purpose.removes() ? others.size() : voters.size())
-            + " voting members go on, and "
-            + neededThen
-            + (neededThen == 1 ? " is" : " are")
-            + " needed";
+  private static String impairments(List<MemberAvailability> members) {
+    return members.stream()
+        .map(each -> each.name() + " (" + Objects.requireNonNull(each.impairment()).text() + ")")
+        .collect(Collectors.joining(", "));
   }
 }

@@ -7,19 +7,19 @@ public enum ServingState implements Keyed {
   /** It answers requests that need the quorum, or writes what the leader commits. */
   SERVING(""),
   /** It lacks entries that were committed seconds ago. */
-  BEHIND("lacks entries that are committed"),
+  BEHIND("is behind the leader"),
   /** Another member sends it the whole database. */
-  RECEIVING_SNAPSHOT("still receives the database"),
+  RECEIVING_SNAPSHOT("is receiving a snapshot"),
   /** It rewrites its database and applies nothing meanwhile. */
   DEFRAGMENTING("is being defragmented"),
   /** It runs, but follows no leader. */
   NO_LEADER("has no leader"),
   /** It does not answer. */
-  DOWN("does not answer"),
+  DOWN("is not responding"),
   /** It was added and has never been started. */
   NEVER_STARTED("has never been started"),
-  /** Nothing shows whether it serves. */
-  UNKNOWN("is not seen");
+  /** Nothing proves that it serves. */
+  UNKNOWN("could not be checked");
 
   private final String text;
 

@@ -55,15 +55,15 @@ public record StopAnswer(
         null);
   }
 
+  /** Returns whether the member may be stopped. */
+  public boolean allowed() {
+    return verdict == StopVerdict.YES;
+  }
+
   /** The same for one of many clusters. */
   public StopAnswer of(String name) {
     return new StopAnswer(
         time, name, member, id, purpose, version, verdict, reasons, successor, hold);
-  }
-
-  /** The same after the permission was given back. */
-  public StopAnswer released() {
-    return held(null);
   }
 
   /** The same with the permission that is in force; null for none. */
@@ -74,11 +74,7 @@ public record StopAnswer(
 
   /** The same if another caller holds the permission: then no other member may be stopped. */
   public StopAnswer refused(StopHold other) {
-    return with(new StopReason(
-            StopVerdict.NO,
-            other.holder() + " may stop " + other.name() + " until " + other.until(),
-            null))
-        .held(other);
+    return with(StopReason.no(other.text(), null)).held(other);
   }
 
   /** The same with one more reason. */

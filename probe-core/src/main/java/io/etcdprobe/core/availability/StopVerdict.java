@@ -4,17 +4,10 @@ import io.etcdprobe.core.json.Keyed;
 
 /** Whether a member may be stopped, from good to bad. */
 public enum StopVerdict implements Keyed {
-  /** Yes. */
+  /** Yes. A reason with this verdict is a note. */
   YES,
-  /** Yes, after the advice was followed or the risk accepted. */
-  YES_BUT,
   /** It cannot be known. */
   UNKNOWN,
   /** No. */
-  NO;
-
-  /** Whether the member may be stopped, perhaps after some advice was followed. */
-  public boolean allows() {
-    return this == YES || this == YES_BUT;
-  }
+  NO
 }

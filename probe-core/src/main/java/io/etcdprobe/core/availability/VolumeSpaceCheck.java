@@ -37,7 +37,7 @@ final class VolumeSpaceCheck {
     if (free == null && !purpose.stops() && (inUse == null || inUse > SEGMENT_BYTES)) {
       return List.of(
           new StopReason(
-              StopVerdict.YES_BUT,
+              StopVerdict.UNKNOWN,
               "the free space on its volume is not seen",
               inUse == null
                   ? "see that there is room for a copy of its database"

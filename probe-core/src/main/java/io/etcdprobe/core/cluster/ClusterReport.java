@@ -1,5 +1,6 @@
 package io.etcdprobe.core.cluster;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.UnwatchedMember;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
  */
 public final class ClusterReport {
 
+  /** A few requests also fail in an ordinary election. */
+  private static final int FAILURES = 3;
+
   private ClusterReport() {}
 
   /**
@@ -30,6 +34,7 @@ public final class ClusterReport {
    * @param findings the worst first
    * @param term the raft term that was seen last, 0 if none was seen
    * @param leaderChanges number of leader changes since the watch began
+   * @param availability see {@link AvailabilityFacts}
    */
   public static WatchReport of(
       ClusterWindow window,
@@ -37,16 +42,19 @@ public final class ClusterReport {
       List<UnwatchedMember> unwatched,
       List<Finding> findings,
       long term,
-      long leaderChanges) {
+      long leaderChanges,
+      ClusterAvailability availability) {
     List<MemberReport> members = new ArrayList<>();
     boolean answered = false;
     boolean overGrpc = false;
+    boolean unproven = false;
     String cluster = "";
     for (MemberWindow member : window.members()) {
       MemberReport report = MemberReports.report(member, window, findings);
       members.add(report);
       answered |= report.reachable();
       overGrpc |= report.reachable() && answersGrpc(member);
+      unproven |= report.reachable() && report.note() == null && testsFail(member);
       StatusReading status = Lookback.last(member.status());
       cluster = status != null ? status.clusterId() : cluster;
     }
@@ -59,7 +67,7 @@ public final class ClusterReport {
             .thenComparing(MemberReport::name));
     return new WatchReport(
         window.now(),
-        status(findings, answered, overGrpc),
+        status(findings, answered, overGrpc && !unproven),
         new WatchReport.Cluster(
             cluster,
             term,
@@ -72,7 +80,7 @@ public final class ClusterReport {
         unwatched,
         findings,
         null,
-        AvailabilityFacts.of(window, listed, findings));
+        availability);
   }
 
   /** The leader's name, also if only its followers answer. */
@@ -99,16 +107,24 @@ public final class ClusterReport {
         .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
   }
 
+  /** Returns whether the latest test writes or reads through a voter all failed. */
+  private static boolean testsFail(MemberWindow member) {
+    return !member.learner()
+        && Stream.of(member.canary().puts(), member.canary().linearizable())
+            .filter(results -> !results.isEmpty())
+            .anyMatch(results -> Lookback.failures(results) >= Math.min(FAILURES, results.size()));
+  }
+
   /**
    * @param answered whether any member answers at all
-   * @param overGrpc whether any member answers over gRPC. Without that, no findings do not mean
-   *     that all is well
+   * @param tested whether test requests succeed. Without that, the absence of findings does not
+   *     mean that all is well
    */
-  private static WatchStatus status(List<Finding> findings, boolean answered, boolean overGrpc) {
+  private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {
       return WatchStatus.UNKNOWN;
     }
     WatchStatus status = WatchStatus.of(findings);
-    return status == WatchStatus.OK && !overGrpc ? WatchStatus.UNKNOWN : status;
+    return status == WatchStatus.OK && !tested ? WatchStatus.UNKNOWN : status;
   }
 }

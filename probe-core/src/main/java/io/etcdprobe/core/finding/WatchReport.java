@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time when, UTC
  * @param status the worst severity of the findings: ok, warning or critical; unknown if no member
- *     answers, or if none answers over gRPC and nothing is found
+ *     answers, or if nothing is found although test requests fail
  * @param cluster the cluster as a whole
  * @param members the watched members, riskiest first
  * @param unwatched parts of the cluster that are not watched, and why
@@ -148,6 +148,20 @@ public record WatchReport(
         status == WatchStatus.UNKNOWN || itself.stream().noneMatch(MemberReport::reachable);
     WatchStatus alone = found == WatchStatus.OK && unseen ? WatchStatus.UNKNOWN : found;
     return with(itself, List.of(), its, alone, peers);
+  }
+
+  /** Returns why the status is unknown, as a phrase. Call it only for that status. */
+  public String whyUnknown() {
+    for (MemberReport member : members) {
+      for (String source : List.of("put", "linearizable-read")) {
+        String error = member.troubles().get(source);
+        if (member.reachable() && error != null) {
+          return "test %s through %s fail (%s)"
+              .formatted(source.equals("put") ? "writes" : "reads", member.name(), error);
+        }
+      }
+    }
+    return answering() == 0 ? "no member answers" : "no test request has succeeded";
   }
 
   /** How many of the watched members answer. */

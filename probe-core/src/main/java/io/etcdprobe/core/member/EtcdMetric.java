@@ -23,6 +23,10 @@ public final class EtcdMetric {
   public static final String SNAPSHOT_RECEIVED = "etcd_network_snapshot_receive_success";
   public static final String SNAPSHOT_APPLYING = "etcd_server_snapshot_apply_in_progress_total";
   public static final String SERVER_VERSION = "etcd_server_version";
+  public static final String CLUSTER_VERSION = "etcd_cluster_version";
+  public static final String REVISION = "etcd_debugging_mvcc_current_revision";
+  public static final String COMPACT_REVISION = "etcd_debugging_mvcc_compact_revision";
+  public static final String KEYS = "etcd_debugging_mvcc_keys_total";
   public static final String HAS_LEADER = "etcd_server_has_leader";
   public static final String IS_LEADER = "etcd_server_is_leader";
   public static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
@@ -39,6 +43,8 @@ public final class EtcdMetric {
   public static final String DB_IN_USE = "etcd_mvcc_db_total_size_in_use_in_bytes";
   public static final String PEER_SENT_FAILURES = "etcd_network_peer_sent_failures_total";
   public static final String PEER_RECEIVED_FAILURES = "etcd_network_peer_received_failures_total";
+  public static final String PEER_SENT_BYTES = "etcd_network_peer_sent_bytes_total";
+  public static final String PEER_RECEIVED_BYTES = "etcd_network_peer_received_bytes_total";
   public static final String PEER_RTT = "etcd_network_peer_round_trip_time_seconds";
   public static final String ACTIVE_PEERS = "etcd_network_active_peers";
   public static final String SERVER_ID = "etcd_server_id";
@@ -82,6 +88,9 @@ public final class EtcdMetric {
           QUOTA,
           DB_SIZE,
           DB_IN_USE,
+          REVISION,
+          COMPACT_REVISION,
+          KEYS,
           DESCRIPTORS,
           DESCRIPTOR_LIMIT,
           CPU_SECONDS,
@@ -89,14 +98,17 @@ public final class EtcdMetric {
 
   /** Counters and gauges with a label {@code To}. */
   public static final Set<String> BY_RECEIVER =
-      Set.of(PEER_SENT_FAILURES, SNAPSHOT_SENDING, SNAPSHOT_SENT);
+      Set.of(PEER_SENT_BYTES, PEER_SENT_FAILURES, SNAPSHOT_SENDING, SNAPSHOT_SENT);
 
   /** Counters and gauges with a label {@code From}. */
   public static final Set<String> BY_SENDER =
-      Set.of(PEER_RECEIVED_FAILURES, SNAPSHOT_RECEIVING, SNAPSHOT_RECEIVED);
+      Set.of(PEER_RECEIVED_BYTES, PEER_RECEIVED_FAILURES, SNAPSHOT_RECEIVING, SNAPSHOT_RECEIVED);
 
   /** Gauges of 1 with a label {@code server_version}. */
   public static final Set<String> BY_VERSION = Set.of(SERVER_VERSION);
+
+  /** Gauges with a label {@code cluster_version}: 1 for the current version, 0 for earlier ones. */
+  public static final Set<String> BY_CLUSTER_VERSION = Set.of(CLUSTER_VERSION);
 
   /** Gauges with a label {@code Remote}: the other member's identifier. */
   public static final Set<String> BY_REMOTE = Set.of(ACTIVE_PEERS);

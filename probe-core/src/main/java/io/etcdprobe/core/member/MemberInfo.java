@@ -1,6 +1,7 @@
 package io.etcdprobe.core.member;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member as the cluster lists it.
@@ -23,6 +24,11 @@ public record MemberInfo(
   /** Whether it has never been started since it was added. */
   public boolean neverStarted() {
     return name.isEmpty() && clientUrls.isEmpty();
+  }
+
+  /** Returns its first peer URL with TLS; null if it has none. */
+  public @Nullable String securePeerUrl() {
+    return peerUrls.stream().filter(url -> url.startsWith("https://")).findFirst().orElse(null);
   }
 
   /** Its name. Without a name, the host and port of its peer URL, or its id. */

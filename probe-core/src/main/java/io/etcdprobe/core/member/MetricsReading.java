@@ -1,5 +1,6 @@
 package io.etcdprobe.core.member;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BinaryOperator;
@@ -138,6 +139,24 @@ public record MetricsReading(
   public String memberId() {
     Map<String, Double> ids = byLabel(EtcdMetric.SERVER_ID);
     return ids.size() == 1 ? ids.keySet().iterator().next() : "";
+  }
+
+  /** Returns the version of the member's etcd, such as 3.5.30; empty if unknown. */
+  public String serverVersion() {
+    return current(EtcdMetric.SERVER_VERSION);
+  }
+
+  /** Returns the version that the members have agreed on, such as 3.5; empty if unknown. */
+  public String clusterVersion() {
+    return current(EtcdMetric.CLUSTER_VERSION);
+  }
+
+  private String current(String family) {
+    return byLabel(family).entrySet().stream()
+        .filter(series -> series.getValue() == 1)
+        .map(Map.Entry::getKey)
+        .max(Comparator.naturalOrder())
+        .orElse("");
   }
 
   /** Whether this reading and another are of the same process. */

@@ -36,6 +36,8 @@ public record ReadError(Kind kind, String text) {
     UNAVAILABLE,
     /** The database is full: the member takes no writes. */
     NO_SPACE,
+    /** The CORRUPT alarm is raised: the member takes no writes. */
+    CORRUPT,
     /** Anything else. */
     OTHER
   }
@@ -45,10 +47,15 @@ public record ReadError(Kind kind, String text) {
     return kind == Kind.FORBIDDEN || kind == Kind.UNAUTHENTICATED;
   }
 
+  /** Returns whether an alarm blocks the request. */
+  public boolean alarm() {
+    return kind == Kind.NO_SPACE || kind == Kind.CORRUPT;
+  }
+
   /** Whether the cause may be the member's state rather than our configuration. */
   public boolean ofMember() {
     return switch (kind) {
-      case REFUSED, NO_ROUTE, TIMEOUT, NO_CONNECTION, UNAVAILABLE, NO_SPACE, OTHER -> true;
+      case REFUSED, NO_ROUTE, TIMEOUT, NO_CONNECTION, UNAVAILABLE, NO_SPACE, CORRUPT, OTHER -> true;
       case UNRESOLVABLE, TLS, UNAUTHENTICATED, FORBIDDEN, NOT_ETCD, GARBAGE, TOO_LARGE -> false;
     };
   }

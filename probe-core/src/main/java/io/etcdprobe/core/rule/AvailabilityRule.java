@@ -139,7 +139,15 @@ final class AvailabilityRule implements Rule {
         && switch (error.kind()) {
           case REFUSED, NO_ROUTE, UNRESOLVABLE, UNAVAILABLE, NO_CONNECTION -> true;
           case OTHER -> member.everAnswered();
-          case TIMEOUT, TLS, UNAUTHENTICATED, FORBIDDEN, NOT_ETCD, GARBAGE, TOO_LARGE, NO_SPACE ->
+          case TIMEOUT,
+              TLS,
+              UNAUTHENTICATED,
+              FORBIDDEN,
+              NOT_ETCD,
+              GARBAGE,
+              TOO_LARGE,
+              NO_SPACE,
+              CORRUPT ->
               false;
         };
   }

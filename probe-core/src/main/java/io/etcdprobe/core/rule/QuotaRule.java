@@ -176,11 +176,13 @@ final class QuotaRule implements Rule {
 
   /**
    * An alarm concerns the whole cluster. It stays until somebody disarms it, also if its member has
-   * left the cluster.
+   * left the cluster. The member in a CORRUPT alarm only differs from the leader, which may be the
+   * corrupt one, so it is not named.
    */
   private static Suspicion alarm(Alarm alarm, String source, ClusterWindow cluster) {
-    boolean space = alarm.type().equals("NOSPACE");
-    return Suspicion.of(member(alarm, cluster), Cause.ALARM, Severity.CRITICAL)
+    boolean space = alarm.type().equals(Alarm.NOSPACE);
+    return Suspicion.of(
+            space ? member(alarm, cluster) : Finding.CLUSTER, Cause.ALARM, Severity.CRITICAL)
         .text(
             "the alarm %s is raised: %s"
                 .formatted(

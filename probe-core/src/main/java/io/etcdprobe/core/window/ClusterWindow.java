@@ -162,6 +162,11 @@ public record ClusterWindow(
     return nowNanos - Duration.between(time, now).toNanos();
   }
 
+  /** Returns the wall-clock time of a moment of the monotonic clock. */
+  public Instant instantAt(long nanos) {
+    return now.minusNanos(nowNanos - nanos);
+  }
+
   /** Whether this member is the leader. */
   public boolean leads(MemberWindow member) {
     return leader().filter(member::is).isPresent();

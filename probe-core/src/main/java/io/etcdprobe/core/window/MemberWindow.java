@@ -141,6 +141,13 @@ public record MemberWindow(
     return false;
   }
 
+  /** Returns the version of its etcd; empty if unknown. The status may require root. */
+  public String version() {
+    StatusReading last = Lookback.last(status);
+    MetricsReading page = Lookback.last(metrics);
+    return last != null ? last.version() : page != null ? page.serverVersion() : "";
+  }
+
   /** Whether both windows are of the same member. */
   public boolean is(MemberWindow other) {
     return endpoint.equals(other.endpoint);

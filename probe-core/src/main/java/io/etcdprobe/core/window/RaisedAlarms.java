@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The alarms that are raised in a cluster. Some releases require root for the list of alarms. So
- * the status of each member counts too, and a write that is refused for lack of space.
+ * the status of each member counts too, and a write that an alarm blocks.
  */
 public final class RaisedAlarms {
-
-  private static final String NO_SPACE = "NOSPACE";
 
   /** An alarm among the errors of a status (etcd's maintenance.go puts it there as text). */
   private static final Pattern ALARM = Pattern.compile("memberID:(\\d{1,20})\\s+alarm:([A-Z]+)");
@@ -43,13 +41,15 @@ public final class RaisedAlarms {
         answer.errors().stream()
             .map(RaisedAlarms::alarm)
             .flatMap(Optional::stream)
-            .filter(alarm -> !(alarm.type().equals(NO_SPACE) && accepts))
+            .filter(alarm -> !accepts)
             .forEach(alarm -> alarms.putIfAbsent(alarm, "Maintenance.Status"));
       }
     }
-    boolean known = alarms.keySet().stream().anyMatch(alarm -> alarm.type().equals(NO_SPACE));
-    if (!known && window.members().stream().anyMatch(member -> isFull(member, window))) {
-      alarms.put(new Alarm("", NO_SPACE), "KV.Put");
+    for (MemberWindow member : window.members()) {
+      String type = refusedBy(member, window);
+      if (type != null && alarms.keySet().stream().noneMatch(alarm -> alarm.type().equals(type))) {
+        alarms.put(new Alarm("", type), "KV.Txn");
+      }
     }
     return alarms;
   }
@@ -72,13 +72,17 @@ public final class RaisedAlarms {
         .anyMatch(put -> put.ok() && put.startNanos() - status.endNanos() > 0);
   }
 
-  private static boolean isFull(MemberWindow member, ClusterWindow window) {
+  /** Returns the type of the alarm that blocked the member's latest write; null if none did. */
+  private static @Nullable String refusedBy(MemberWindow member, ClusterWindow window) {
     ReadResult<Long> last =
         member.canary().puts().isEmpty() ? null : member.canary().puts().getLast();
     ReadError error = last == null ? null : last.error();
-    return last != null
-        && error != null
-        && error.kind() == ReadError.Kind.NO_SPACE
-        && window.nowNanos() - last.endNanos() <= Lookback.FRESH_NANOS;
+    if (last == null
+        || error == null
+        || !error.alarm()
+        || window.nowNanos() - last.endNanos() > Lookback.FRESH_NANOS) {
+      return null;
+    }
+    return error.kind() == ReadError.Kind.NO_SPACE ? Alarm.NOSPACE : Alarm.CORRUPT;
   }
 }

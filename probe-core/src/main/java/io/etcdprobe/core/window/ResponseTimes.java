@@ -112,7 +112,14 @@ final class ResponseTimes {
     return switch (error.kind()) {
       case TIMEOUT -> End.SILENT;
       case REFUSED, NO_ROUTE, NO_CONNECTION, UNRESOLVABLE, TLS, OTHER -> End.GONE;
-      case UNAUTHENTICATED, FORBIDDEN, NOT_ETCD, GARBAGE, TOO_LARGE, UNAVAILABLE, NO_SPACE ->
+      case UNAUTHENTICATED,
+          FORBIDDEN,
+          NOT_ETCD,
+          GARBAGE,
+          TOO_LARGE,
+          UNAVAILABLE,
+          NO_SPACE,
+          CORRUPT ->
           End.ANSWERED;
     };
   }

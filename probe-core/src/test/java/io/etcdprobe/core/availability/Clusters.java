@@ -1,7 +1,12 @@
 package io.etcdprobe.core.availability;
 
+import io.etcdprobe.core.availability.MemberAvailability.Links;
+import io.etcdprobe.core.availability.MemberAvailability.Service;
 import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,56 +26,49 @@ final class Clusters {
     return cluster(members);
   }
 
+  static ClusterAvailability healthy(int size) {
+    return of(Collections.nCopies(size, ServingState.SERVING).toArray(ServingState[]::new));
+  }
+
+  /** Returns a cluster in which each member hears from all others. */
   static ClusterAvailability cluster(List<MemberAvailability> members, Alarm... alarms) {
-    return new ClusterAvailability(true, members, true, List.of(alarms));
+    Links all = new Links(members.size() - 1, members.size() - 1, List.of(), Instant.EPOCH);
+    return RecordBuilder.of(ClusterAvailability.class)
+        .with("members", members.stream().map(member -> with(member, "links", all)).toList())
+        .with("alarmsSeen", true)
+        .with("alarms", List.of(alarms))
+        .build();
   }
 
   static MemberAvailability member(
       String name, ServingState service, boolean learner, boolean leader) {
-    return new MemberAvailability(
-        name,
-        "a" + name.substring(1),
-        List.of("http://" + name + ":2379", "http://" + name + ":2380"),
-        learner,
-        leader,
-        service,
-        null,
-        "3.5.30",
-        null,
-        20_000_000L,
-        null);
+    return RecordBuilder.of(MemberAvailability.class)
+        .with("name", name)
+        .with("id", "a" + name.substring(1))
+        .with("urls", List.of("http://" + name + ":2379", "http://" + name + ":2380"))
+        .with("learner", learner)
+        .with("leader", leader)
+        .with("service", new Service(service, Instant.EPOCH, null))
+        .with("version", "3.5.30")
+        .with("dbInUseBytes", 20_000_000L)
+        .build();
   }
 
-  static MemberAvailability impaired(MemberAvailability member, String impairment) {
-    return with(member, impairment, member.version(), member.dbInUseBytes(), member.freeBytes());
+  /** Returns a copy with another value of one component. */
+  static <T extends Record> T with(T record, String component, @Nullable Object value) {
+    return RecordBuilder.from(record).with(component, value).build();
   }
 
-  static MemberAvailability version(MemberAvailability member, @Nullable String version) {
-    return with(member, member.impairment(), version, member.dbInUseBytes(), member.freeBytes());
-  }
-
-  static MemberAvailability space(
-      MemberAvailability member, @Nullable Long inUse, @Nullable Long free) {
-    return with(member, member.impairment(), member.version(), inUse, free);
-  }
-
-  private static MemberAvailability with(
-      MemberAvailability member,
-      @Nullable String impairment,
-      @Nullable String version,
-      @Nullable Long inUse,
-      @Nullable Long free) {
-    return new MemberAvailability(
-        member.name(),
-        member.id(),
-        member.urls(),
-        member.learner(),
-        member.leader(),
-        member.service(),
-        impairment,
-        version,
-        member.downgradeTo(),
-        inUse,
-        free);
+  /** Returns a copy in which these members, separated by spaces, have another value. */
+  static ClusterAvailability change(
+      ClusterAvailability cluster, String names, String component, @Nullable Object value) {
+    List<String> changed = List.of(names.split(" ", -1));
+    return with(
+        cluster,
+        "members",
+        cluster.members().stream()
+            .map(
+                member -> changed.contains(member.name()) ? with(member, component, value) : member)
+            .toList());
   }
 }

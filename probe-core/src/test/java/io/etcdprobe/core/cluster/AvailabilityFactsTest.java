@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.ServingState;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -14,13 +15,16 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.window.ClusterWindow;
+import io.etcdprobe.core.window.Inspection;
 import io.etcdprobe.core.window.Membership;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class AvailabilityFactsTest {
@@ -41,15 +45,23 @@ class AvailabilityFactsTest {
             .toList();
     return AvailabilityFacts.of(
         Samples.enrolled(window, new Membership(listed.size(), 0, true, unwatched, List.of())),
-        listed,
-        List.of());
+        list(listed),
+        List.of(),
+        Inspection.NONE);
+  }
+
+  private static ReadResult<List<MemberInfo>> list(List<MemberInfo> listed) {
+    return ReadResult.answered(0, 0, listed);
   }
 
   /** Each member's state, and which one leads. */
   private static String states(ClusterAvailability cluster) {
     return cluster.members().stream()
         .map(
-            member -> member.name() + (member.leader() ? " leads, " : " ") + member.service().key())
+            member ->
+                member.name()
+                    + (member.leader() ? " leads, " : " ")
+                    + member.service().state().key())
         .collect(Collectors.joining("; "));
   }
 
@@ -72,7 +84,7 @@ class AvailabilityFactsTest {
         facts(THREE, leading(6, 0), follower("m2").healthy(6), follower("m3").healthy(6));
 
     assertThat(states(cluster)).isEqualTo("m1 leads, serving; m2 serving; m3 serving");
-    assertThat(cluster.complete()).isTrue();
+    assertThat(cluster.listError()).isNull();
     assertThat(cluster.alarmsSeen()).isTrue();
     MemberAvailability second = cluster.members().get(1);
     assertThat(second.urls()).containsExactly("http://m2", "http://m2:2380");
@@ -138,7 +150,10 @@ class AvailabilityFactsTest {
                 facts(
                     THREE,
                     leader().healthy(6),
-                    follower("m2").refusing(ReadError.Kind.FORBIDDEN, 6),
+                    follower("m2")
+                        .refusing(ReadError.Kind.FORBIDDEN, 5)
+                        .committed(10_001)
+                        .refusing(ReadError.Kind.FORBIDDEN, 1),
                     follower("m3").healthy(3).hanging(3))))
         .isEqualTo("m1 leads, serving; m2 serving; m3 behind");
   }
@@ -148,9 +163,13 @@ class AvailabilityFactsTest {
     ClusterWindow nothing = Samples.cluster(leader().unwatched(1), follower("m2").unwatched(1));
 
     ClusterAvailability cluster =
-        AvailabilityFacts.of(Samples.unlisted(nothing), List.of(), List.of());
+        AvailabilityFacts.of(
+            Samples.unlisted(nothing),
+            ReadResult.failed(0, 0, new ReadError(ReadError.Kind.REFUSED, "refused")),
+            List.of(),
+            Inspection.NONE);
 
-    assertThat(cluster.complete()).isFalse();
+    assertThat(cluster.listError()).isEqualTo("the member list could not be read: refused");
     assertThat(cluster.alarmsSeen()).isFalse();
     assertThat(states(cluster)).isEqualTo("m1 unknown; m2 unknown");
   }
@@ -166,11 +185,12 @@ class AvailabilityFactsTest {
             finding("m2", Cause.DISK_SLOW, Severity.INFO),
             finding("m2", Cause.DISK_STALL, Severity.WARNING));
 
-    ClusterAvailability cluster = AvailabilityFacts.of(window, THREE.subList(0, 2), findings);
+    ClusterAvailability cluster =
+        AvailabilityFacts.of(window, list(THREE.subList(0, 2)), findings, Inspection.NONE);
 
     assertThat(cluster.members())
         .extracting(MemberAvailability::impairment)
-        .containsExactly(null, "disk stalls");
+        .containsExactly(null, new MemberAvailability.Impairment("disk stalls", false));
     assertThat(cluster.alarms()).containsExactly(new Alarm("m2", "NOSPACE"));
   }
 
@@ -185,6 +205,58 @@ class AvailabilityFactsTest {
             facts(THREE, leader().healthy(6), follower("m2").error(alarm).healthy(6), gone)
                 .alarms())
         .containsExactly(new Alarm("8e9e05c52164694d", "NOSPACE"));
+  }
+
+  @Test
+  void needsAWriteAsProofThatADiskWorks() {
+    MemberAvailability idle =
+        facts(THREE, leader().healthy(6), follower("m2").refusing(ReadError.Kind.FORBIDDEN, 6))
+            .members()
+            .get(1);
+
+    assertThat(idle.service().state()).isEqualTo(ServingState.UNKNOWN);
+    assertThat(idle.service().error()).isEqualTo("no recent write shows that its disk works");
+  }
+
+  @Test
+  void reportsTheErrorOfAMemberThatRejectsTheProbe() {
+    MemberAvailability rejecting =
+        facts(
+                THREE,
+                leader().healthy(6),
+                follower("m2").refusing(ReadError.Kind.UNAUTHENTICATED, 6))
+            .members()
+            .get(1);
+
+    assertThat(rejecting.service().state()).isEqualTo(ServingState.UNKNOWN);
+    assertThat(rejecting.service().error()).isEqualTo("permission denied");
+  }
+
+  @Test
+  void datesTheProofByItsOldestReading() {
+    Samples rarelyPolled = follower("m2").healthy(15).askedEvery(8);
+
+    MemberAvailability member = facts(THREE, leader().healthy(15), rarelyPolled).members().get(1);
+
+    assertThat(member.service().state()).isEqualTo(ServingState.SERVING);
+    assertThat(member.service().since())
+        .isBetween(Instant.ofEpochSecond(7), Instant.ofEpochSecond(8));
+  }
+
+  @Test
+  void findsMembersThatAreTooSlowWithoutWaitingForAFinding() {
+    assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.3).healthy(1))).isNull();
+    assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.7).healthy(1)))
+        .startsWith("an fdatasync took ");
+    assertThat(impairment(leading(6, 2), follower("m3").silent(ReadError.Kind.NO_CONNECTION, 6)))
+        .startsWith("it confirmed a write at least ");
+    assertThat(impairment(leading(1, 0), follower("m3").second(MS, 1200 * MS, MS, MS)))
+        .startsWith("requests take ");
+  }
+
+  private static @Nullable String impairment(Samples leader, Samples third) {
+    MemberAvailability.Impairment found = facts(THREE, leader, third).members().get(2).impairment();
+    return found != null && found.severe() ? found.text() : null;
   }
 
   private static Finding finding(String member, Cause cause, Severity severity) {

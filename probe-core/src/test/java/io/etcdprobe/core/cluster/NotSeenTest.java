@@ -8,10 +8,12 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.rule.Suspicion;
 import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.core.timing.MemberTiming;
 import io.etcdprobe.core.window.ClusterWindow;
+import io.etcdprobe.core.window.Inspection;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -148,7 +150,7 @@ class NotSeenTest {
     }
     ClusterWindow cluster = Samples.cluster(idle.healthy(5), older.healthy(5));
 
-    assertThat(ClusterReport.of(cluster, List.of(), List.of(), List.of(), 5, 0).members())
+    assertThat(report(cluster).members())
         .extracting(MemberReport::name, member -> member.latency().get(MemberReport.DISK))
         .containsExactly(tuple("m1", null), tuple("m2", 4 * MS));
   }
@@ -161,7 +163,7 @@ class NotSeenTest {
             Samples.follower("m2").healthy(5),
             Samples.follower("m3").healthy(5));
 
-    WatchReport report = ClusterReport.of(cluster, List.of(), List.of(), List.of(), 5, 0);
+    WatchReport report = report(cluster);
 
     assertThat(report.members().stream().filter(MemberReport::diskUnseen))
         .extracting(MemberReport::name, member -> member.troubles().get(MemberReport.DISK))
@@ -169,5 +171,30 @@ class NotSeenTest {
     assertThat(report.members())
         .extracting(MemberReport::name, MemberReport::risk)
         .containsExactly(tuple("m1", Double.NaN), tuple("m2", 0.0), tuple("m3", 0.0));
+  }
+
+  private static WatchReport report(ClusterWindow cluster) {
+    return ClusterReport.of(
+        cluster,
+        List.of(),
+        List.of(),
+        List.of(),
+        5,
+        0,
+        AvailabilityFacts.of(cluster, null, List.of(), Inspection.NONE));
+  }
+
+  @Test
+  void isUnknownWhileTestRequestsTimeOutWithoutAFinding() {
+    WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
+
+    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report.whyUnknown()).isEqualTo("test writes through m1 fail (no answer in time)");
+  }
+
+  @Test
+  void staysOkAfterASingleTimeout() {
+    assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1))).status())
+        .isEqualTo(WatchStatus.OK);
   }
 }

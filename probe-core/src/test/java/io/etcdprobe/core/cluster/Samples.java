@@ -69,6 +69,7 @@ public final class Samples {
   private boolean learner;
   private List<String> errors = List.of();
   private long committed = 10_000;
+  private long revision = 1;
   private boolean stated = true;
   private long term = 5;
   private boolean unsafe;
@@ -133,6 +134,12 @@ public final class Samples {
   /** Sets the number of committed entries from now on. */
   public Samples committed(long index) {
     committed = index;
+    return this;
+  }
+
+  /** Sets the revision that its reads return from now on. */
+  public Samples revision(long revision) {
+    this.revision = revision;
     return this;
   }
 
@@ -266,8 +273,8 @@ public final class Samples {
     metrics.add(ReadResult.answered(now - 2 * MS, now, metrics()));
     raft.add(ReadResult.answered(now - raftNanos, now, raft()));
     status.add(ReadResult.answered(now - 2 * MS, now, status()));
-    puts.add(ReadResult.answered(now - putNanos, now, 1L));
-    linearizable.add(ReadResult.answered(now - linearizableNanos, now, 1L));
+    puts.add(ReadResult.answered(now - putNanos, now, revision));
+    linearizable.add(ReadResult.answered(now - linearizableNanos, now, revision));
     serializable.add(ReadResult.answered(now - serializableNanos, now, 1L));
     return this;
   }

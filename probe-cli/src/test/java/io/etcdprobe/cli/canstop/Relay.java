@@ -1,0 +1,113 @@
+package io.etcdprobe.cli.canstop;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Forwards TCP connections on loopback, as a load balancer or as a link that can be cut. */
+final class Relay implements AutoCloseable {
+
+  /** What happens to a connection. */
+  enum Fate {
+    PASSES,
+    /** No more data arrives, and both ends stay open. */
+    SILENT,
+    /** It is closed. */
+    REJECTED
+  }
+
+  /** etcd names itself in each request to a peer. */
+  private static final Pattern SENDER = Pattern.compile("X-Server-From: (\\p{XDigit}+)");
+
+  private final ServerSocket server = new ServerSocket();
+  private final Supplier<InetSocketAddress> target;
+  private final Function<String, Fate> fate;
+  private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param target returns the destination of each new connection
+   * @param fate of a connection, by the ID of the member that opened it (empty for other clients)
+   */
+  Relay(int port, Supplier<InetSocketAddress> target, Function<String, Fate> fate)
+      throws IOException {
+    this.target = target;
+    this.fate = fate;
+    server.setReuseAddress(true);
+    server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    Thread.ofPlatform().daemon().start(this::accept);
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket client = server.accept();
+        Thread.ofPlatform().daemon().start(() -> serve(client));
+      }
+    } catch (IOException closed) {
+      // The test has ended.
+    }
+  }
+
+  private void serve(Socket client) {
+    AtomicReference<String> sender = new AtomicReference<>("");
+    clients.add(client);
+    try (client;
+        Socket member = new Socket()) {
+      member.connect(target.get());
+      client.setTcpNoDelay(true);
+      member.setTcpNoDelay(true);
+      Thread.ofPlatform().daemon().start(() -> copy(member, client, sender));
+      copy(client, member, sender);
+    } catch (IOException memberDown) {
+      // The client sees a closed connection.
+    } finally {
+      clients.remove(client);
+    }
+  }
+
+  private void copy(Socket from, Socket to, AtomicReference<String> sender) {
+    byte[] buffer = new byte[16_384];
+    try (from;
+        to) {
+      for (int count; (count = from.getInputStream().read(buffer)) > 0; ) {
+        Matcher header = SENDER.matcher(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+        if (header.find()) {
+          sender.set(header.group(1));
+        }
+        Fate now = fate.apply(Objects.requireNonNull(sender.get()));
+        if (now == Fate.REJECTED) {
+          return;
+        }
+        if (now == Fate.PASSES) {
+          to.getOutputStream().write(buffer, 0, count);
+        }
+      }
+    } catch (IOException closed) {
+      // One end has closed, and now both have.
+    }
+  }
+
+  /** Closes all connections. A stream that has lost data cannot recover. */
+  void reset() throws IOException {
+    for (Socket client : clients) {
+      client.close();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+    reset();
+  }
+}

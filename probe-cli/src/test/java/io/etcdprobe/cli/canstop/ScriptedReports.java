@@ -1,0 +1,108 @@
+package io.etcdprobe.cli.canstop;
+
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.ClusterAvailability.HoldReading;
+import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.MemberAvailability.Service;
+import io.etcdprobe.core.availability.ServingState;
+import io.etcdprobe.core.availability.StopPurpose;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Reports on a cluster of three that m1 leads, by a clock that moves while the gate waits. */
+final class ScriptedReports implements Reports {
+
+  /** The time in milliseconds. */
+  long millis;
+
+  /** The state of m3 at a time in milliseconds. */
+  LongFunction<ServingState> third = time -> ServingState.SERVING;
+
+  /** When the latest reading of m3 was taken, at a time in milliseconds. */
+  LongUnaryOperator thirdReadAt = time -> time;
+
+  /** From when on the cluster lists m3 by its name. */
+  long namedAt;
+
+  @Nullable String listError;
+
+  /** Runs before each report. */
+  Runnable meanwhile = () -> {};
+
+  final List<String> progress = new ArrayList<>();
+
+  final CountDownLatch interrupt =
+      new CountDownLatch(1) {
+        @Override
+        public boolean await(long timeout, TimeUnit unit) {
+          millis += unit.toMillis(timeout);
+          return getCount() == 0;
+        }
+      };
+
+  StopGate gate(@Nullable String member) {
+    return new StopGate(
+        this,
+        member,
+        StopPurpose.RESTART,
+        () -> millis * 1_000_000,
+        interrupt,
+        answer -> progress.add(StopText.line(answer)));
+  }
+
+  private static MemberAvailability member(
+      String id, String name, ServingState state, long readAt) {
+    return RecordBuilder.of(MemberAvailability.class)
+        .with("name", name)
+        .with("id", id)
+        .with("leader", id.equals("1"))
+        .with("service", new Service(state, Instant.ofEpochMilli(readAt), null))
+        .build();
+  }
+
+  @Override
+  public WatchReport next() {
+    meanwhile.run();
+    Instant now = Instant.ofEpochMilli(millis);
+    ClusterAvailability cluster =
+        RecordBuilder.of(ClusterAvailability.class)
+            .with("listError", listError)
+            .with(
+                "members",
+                List.of(
+                    member("1", "m1", ServingState.SERVING, millis),
+                    member("2", "m2", ServingState.SERVING, millis),
+                    member(
+                        "3",
+                        millis >= namedAt ? "m3" : "3",
+                        third.apply(millis),
+                        thirdReadAt.applyAsLong(millis))))
+            .with("alarmsSeen", true)
+            .with("hold", new HoldReading(now, null, null))
+            .build();
+    return RecordBuilder.from(WatchReport.unknown(now)).with("availability", cluster).build();
+  }
+
+  @Override
+  public String defaultMember() {
+    return millis >= namedAt ? "m3" : "";
+  }
+
+  @Override
+  public boolean ready() {
+    return true;
+  }
+
+  @Override
+  public boolean mature() {
+    return true;
+  }
+}

@@ -1,0 +1,94 @@
+package io.etcdprobe.cli.canstop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.availability.ServingState;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** When {@code can-stop} gives its answer, and from which readings. */
+class StopGateTest {
+
+  private final ScriptedReports reports = new ScriptedReports();
+
+  private String ask(@Nullable String member, Duration wait) throws Exception {
+    return StopText.line(reports.gate(member).await(wait));
+  }
+
+  @Test
+  void saysYesForAHealthyClusterAfterFiveSeconds() throws Exception {
+    assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
+    assertThat(reports.millis).isEqualTo(5000);
+  }
+
+  @Test
+  void doesNotTrustAReadingFromBeforeTheQuestion() throws Exception {
+    reports.thirdReadAt = time -> 0;
+    reports.third = time -> time < 8000 ? ServingState.SERVING : ServingState.DOWN;
+
+    assertThat(ask("m2", Duration.ZERO)).startsWith("no: m2").endsWith("m3 is not responding");
+  }
+
+  @Test
+  void isUnknownIfNoNewReadingArrives() throws Exception {
+    reports.thirdReadAt = time -> 0;
+
+    assertThat(ask("m2", Duration.ZERO))
+        .isEqualTo("unknown: m2: there are no current readings of m3");
+  }
+
+  @Test
+  void waitsUntilTheOtherMemberHasBeenBackForThreeSeconds() throws Exception {
+    reports.third = time -> time < 60_000 ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m2", Duration.ofMinutes(5))).startsWith("yes");
+    assertThat(reports.millis).isEqualTo(63_000);
+    assertThat(reports.progress).isNotEmpty().allMatch(line -> line.startsWith("no: m2"));
+  }
+
+  @Test
+  void neverSaysYesWhileAMemberFlaps() throws Exception {
+    reports.third = time -> time % 3000 == 0 ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m2", Duration.ZERO)).startsWith("no");
+  }
+
+  @Test
+  void waitsForTheNameOfAMemberThatHasJustJoined() throws Exception {
+    reports.namedAt = 6000;
+
+    assertThat(ask("m3", Duration.ZERO)).startsWith("yes: m3");
+  }
+
+  @Test
+  void waitsUntilTheSidecarHasIdentifiedItsMember() throws Exception {
+    reports.namedAt = 6000;
+
+    assertThat(ask(null, Duration.ZERO)).startsWith("yes: m3");
+  }
+
+  @Test
+  void rejectsAnUnknownNameWithoutWaiting() {
+    assertThatThrownBy(() -> ask("m7", Duration.ofMinutes(5)))
+        .isInstanceOf(UsageException.class)
+        .hasMessage("'m7' is not a member; name one of m1, m2, m3");
+    assertThat(reports.millis).isLessThan(1000);
+  }
+
+  @Test
+  void reportsWhyTheMemberListIsMissingInsteadOfRejectingTheName() throws Exception {
+    reports.listError = "connection refused";
+
+    assertThat(ask("m7", Duration.ZERO)).isEqualTo("unknown: m7: connection refused");
+  }
+
+  @Test
+  void isUnknownWhenInterrupted() throws Exception {
+    reports.interrupt.countDown();
+
+    assertThat(ask("m2", Duration.ofMinutes(5))).isEqualTo("unknown: m2: interrupted");
+  }
+}
