@@ -1,6 +1,8 @@
 # Restarts the machines of an etcd cluster one after the other. The member has the name of its host.
 - hosts: etcd
   serial: 1
+  # Any status of can-stop other than 0 ends the play.
+  any_errors_fatal: true
   vars:
     # ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY too if the members have TLS.
     etcd_environment: {ETCDCTL_ENDPOINTS: "http://127.0.0.1:2379"}
@@ -8,15 +10,17 @@
     - name: Wait until the member may be stopped
       ansible.builtin.command: etcd-probe can-stop {{ inventory_hostname }} --wait 30m --hold 30m
       environment: "{{ etcd_environment }}"
-      register: answer
       changed_when: false
-      # 1 is "yes, but": etcd hands the leadership over when it is stopped.
-      failed_when: answer.rc > 1
 
     - name: Reboot
       ansible.builtin.reboot:
 
-    - name: Give the permission back
+    - name: Release the hold
       ansible.builtin.command: etcd-probe can-stop {{ inventory_hostname }} --release
       environment: "{{ etcd_environment }}"
       changed_when: false
+      # etcd needs a moment to start after the reboot.
+      register: release
+      until: release.rc == 0
+      retries: 60
+      delay: 5
