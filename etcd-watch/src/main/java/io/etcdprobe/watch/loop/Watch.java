@@ -42,7 +42,7 @@ public final class Watch implements AutoCloseable {
   private static final long MEMORY_NANOS = 30_000_000_000L;
 
   /** Findings that more readings would not change. */
-  private static final Set<Cause> LASTING = EnumSet.of(Cause.VERSION_DEFECT);
+  private static final Set<Cause> LASTING = EnumSet.of(Cause.VERSION_DEFECT, Cause.NOT_COMPACTED);
 
   private final SleepClock clock;
   private final WatchOptions options;

@@ -52,6 +52,11 @@ class CauseEverywhereTest {
           Cause.SLOW_REQUESTS,
           // Needs members with addresses of their own; PeersTest plays it.
           Cause.NETWORK_MTU,
+          // StopTruthTest cuts single links and restores members from different snapshots.
+          Cause.PEER_LINK_DOWN,
+          Cause.DATA_DIVERGED,
+          // A notice in every scenario with enough client load.
+          Cause.NOT_COMPACTED,
           // Needs a member with a clock of its own.
           Cause.CLOCK);
 

@@ -61,6 +61,11 @@ public enum Cause implements Keyed {
   NETWORK_PARTITION(
       "cut off from its peers",
       "probe the paths between % and the others with etcd-probe preflight"),
+  /** Two followers do not reach each other, although both reach the leader. */
+  PEER_LINK_DOWN(
+      "link between followers down",
+      "check the firewalls and routes between the followers' peer URLs, and do not stop the leader"
+          + " until then"),
   /** It does not run or answers nobody. */
   MEMBER_DOWN(
       "member down",
@@ -123,6 +128,15 @@ public enum Cause implements Keyed {
           + " file: unsafe-no-fsync)"),
   /** Much of the database file is empty. */
   FRAGMENTATION("fragmentation", "defragment % at a quiet time, the leader last"),
+  /** Old revisions pile up because the history has never been compacted. */
+  NOT_COMPACTED(
+      "never compacted",
+      "start etcd with --auto-compaction-retention=1h, or run etcdctl compact REVISION regularly"),
+  /** Members return different data. */
+  DATA_DIVERGED(
+      "data differs between members",
+      "compare the members with etcdctl endpoint hashkv --cluster, save a snapshot of each, then"
+          + " replace the member that differs"),
   /** An alarm is raised. */
   ALARM(
       "alarm",

@@ -22,10 +22,13 @@ public final class Rules {
           new DiskHangRule(),
           new DiskSlowRule(),
           new PathRule(),
+          new PeerLinkRule(),
           new RoundTripRule(),
           new NetworkRule(),
           new RaftRule(),
           new QuotaRule(),
+          new CompactionRule(),
+          new DivergenceRule(),
           new LoadRule(),
           new ClockRule(),
           new VersionRule());
