@@ -55,6 +55,20 @@ public final class KeyWatch {
           .build();
 
   /**
+   * What to watch.
+   *
+   * @param prefix of the keys; empty for all
+   * @param secretNames whether Secrets are reported by name instead of by namespace
+   */
+  public record Request(String prefix, boolean secretNames) {
+
+    /** Returns the request for findings, which anyone who reaches the listener may read. */
+    public static Request forFindings() {
+      return new Request("", false);
+    }
+  }
+
+  /**
    * What a watch may take.
    *
    * @param atOnce at its beginning
@@ -116,21 +130,20 @@ public final class KeyWatch {
   /**
    * Watches and counts. An error is a line for the user.
    *
-   * @param prefix of the keys; empty for all
    * @param nanos how long, above 0
    */
-  public ReadResult<KeyActivity> run(String prefix, long nanos) throws InterruptedException {
+  public ReadResult<KeyActivity> run(Request wanted, long nanos) throws InterruptedException {
     long start = System.nanoTime();
     Identity identity = channels.identity();
     KeptChannel.Line line = new KeptChannel.Line(channels.open(identity), identity);
     try {
-      WatchRequest request = request(prefix);
+      WatchRequest request = request(wanted.prefix());
       Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      Stream stream = new Stream();
+      Stream stream = new Stream(wanted);
       Status failure = stream.run(line, "", request, deadline, nanos);
       if (failure != null && login.helps(failure, "")) {
         String token = login.renew(line.channel(), "", deadline);
-        stream = new Stream();
+        stream = new Stream(wanted);
         failure = stream.run(line, token, request, deadline, nanos);
       }
       return failure == null
@@ -197,13 +210,17 @@ public final class KeyWatch {
   /** One call. Its methods run on the connections' thread, except for {@link #run}. */
   private final class Stream extends ClientCall.Listener<KeyChanges> {
 
-    private final KeyCounter counter = new KeyCounter();
+    private final KeyCounter counter;
     private final CountDownLatch created = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private @Nullable ClientCall<WatchRequest, KeyChanges> call;
     private @Nullable Status failure;
     private long createdAt;
     private long endedAt;
+
+    Stream(Request wanted) {
+      counter = wanted.secretNames() ? KeyCounter.showingSecrets() : new KeyCounter();
+    }
 
     /** Returns why it failed; null if it counted. */
     @Nullable Status run(

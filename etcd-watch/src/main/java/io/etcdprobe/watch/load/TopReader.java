@@ -55,10 +55,9 @@ public final class TopReader {
   /**
    * Counts. An error is a line for the user. Call it once.
    *
-   * @param prefix of the keys; empty for all
    * @param nanos how long, above 0
    */
-  public ReadResult<TopReport> read(Tool tool, String prefix, long nanos)
+  public ReadResult<TopReport> read(Tool tool, KeyWatch.Request request, long nanos)
       throws InterruptedException {
     try {
       URI endpoint = quietest();
@@ -68,7 +67,7 @@ public final class TopReader {
         keys.stop();
       }
       members.forEach(Member::start);
-      ReadResult<KeyActivity> counted = keys.run(prefix, nanos);
+      ReadResult<KeyActivity> counted = keys.run(request, nanos);
       stopped.countDown();
       List<DatabaseGrowth> databases = new ArrayList<>();
       for (Member member : members) {

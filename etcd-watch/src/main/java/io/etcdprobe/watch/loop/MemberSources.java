@@ -119,7 +119,7 @@ public final class MemberSources implements AutoCloseable {
 
   /** Watches all keys of one member, for findings that they may explain. */
   public ReadResult<KeyActivity> watchKeys(URI endpoint, long nanos) throws InterruptedException {
-    return keyWatch(endpoint).run("", nanos);
+    return keyWatch(endpoint).run(KeyWatch.Request.forFindings(), nanos);
   }
 
   private MemberHttp http(URI address) {

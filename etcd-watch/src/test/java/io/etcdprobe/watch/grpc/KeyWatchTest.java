@@ -82,6 +82,10 @@ class KeyWatchTest {
     return new KeyWatch(etcd.endpoint(), Credentials.of(access), Asked.PATIENT, threads, bytes);
   }
 
+  private static KeyWatch.Request keys(String prefix) {
+    return new KeyWatch.Request(prefix, false);
+  }
+
   /** Runs a watch until enough was written, and writes until it ends. */
   private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
     Await.until("the member has dropped the watch of the test before", () -> !isWatched());
@@ -90,7 +94,7 @@ class KeyWatchTest {
         .start(
             () -> {
               try {
-                result.complete(watch.run(prefix, LONG));
+                result.complete(watch.run(keys(prefix), LONG));
               } catch (InterruptedException | RuntimeException defect) {
                 result.completeExceptionally(defect);
               }
@@ -145,7 +149,7 @@ class KeyWatchTest {
   @Test
   @Order(3)
   void shouldCountNothingOnAQuietMember() throws Exception {
-    KeyActivity activity = answer(watch(null, KeyWatch.BYTES).run("", 200_000_000));
+    KeyActivity activity = answer(watch(null, KeyWatch.BYTES).run(keys(""), 200_000_000));
 
     assertThat(activity.groups()).isEmpty();
     assertThat(activity.watchedNanos()).isBetween(150_000_000L, 10_000_000_000L);
@@ -159,7 +163,7 @@ class KeyWatchTest {
     KeyWatch watch =
         new KeyWatch(nobody, Credentials.of(Access.PLAIN), Duration.ofSeconds(5), threads);
 
-    error(watch.run("", LONG), Kind.REFUSED);
+    error(watch.run(keys(""), LONG), Kind.REFUSED);
   }
 
   @Test
@@ -174,11 +178,11 @@ class KeyWatchTest {
     etcd.ctl("user", "grant-role", "reader", "reader");
     etcd.ctl("auth", "enable");
 
-    assertThat(error(watch("nobody", KeyWatch.BYTES).run("", LONG), Kind.FORBIDDEN).text())
+    assertThat(error(watch("nobody", KeyWatch.BYTES).run(keys(""), LONG), Kind.FORBIDDEN).text())
         .isEqualTo(etcd.url() + " Watch: the user nobody may not read these keys");
-    error(watch("reader", KeyWatch.BYTES).run("", LONG), Kind.FORBIDDEN);
-    answer(watch("reader", KeyWatch.BYTES).run("/registry/", 1));
-    assertThat(watch(null, KeyWatch.BYTES).run("", LONG).ok()).isFalse();
+    error(watch("reader", KeyWatch.BYTES).run(keys(""), LONG), Kind.FORBIDDEN);
+    answer(watch("reader", KeyWatch.BYTES).run(keys("/registry/"), 1));
+    assertThat(watch(null, KeyWatch.BYTES).run(keys(""), LONG).ok()).isFalse();
   }
 
   @Test

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a member logs of slow requests, in the form of etcd 3.5 and in that of 3.4. */
 class SlowReadsTest {
@@ -154,7 +156,7 @@ class SlowReadsTest {
   /** Docker escapes the brackets around the parts of a request. */
   @Test
   void shouldReadWritesInDockersJsonAsInTheMembersOwnLines() {
-    String put = "header:<ID:1 > put:<key:\\\"/registry/secrets/a/b&c\\\" value_size:9000 >";
+    String put = "header:<ID:1 > put:<key:\\\"/registry/configmaps/a/b&c\\\" value_size:9000 >";
     StringBuilder own = new StringBuilder();
     StringBuilder docker = new StringBuilder();
     for (int second = 0; second < 40; second++) {
@@ -169,6 +171,49 @@ class SlowReadsTest {
         .isEqualTo(overload(explained(own.toString())))
         .singleElement()
         .asString()
-        .endsWith("40 writes of secrets/a/b&c (9 kB on average)");
+        .endsWith("40 writes of configmaps/a/b&c (9 kB on average)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "put:<key:'/registry/secrets/shop/signing-key' value_size:9000 >",
+        "key:'/kubernetes.io/secrets/shop/signing-key' ",
+        "key:'/registry/secrets/shop/signing-key' range_end:'/registry/secrets/shop/signing-kez' ",
+        "key:'/registry/secrets/shop/signing-key' range_end:'/registry/secrets/shop0' ",
+        "key:'/registry/secrets/shop/signing-key' range_end:'/registry/z' "
+      })
+  void hidesNamesOfSecretsInSlowRequests(String request) {
+    StringBuilder log = new StringBuilder();
+    for (int second = 0; second < 40; second++) {
+      log.append(ZAP.formatted(second, 0, "2s", request.replace("'", "\\\""), 1, 5));
+    }
+
+    assertThat(explained(log.toString()).toString())
+        .contains("secrets/shop/*")
+        .doesNotContain("signing-ke");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-12-01 06:30:00.000000 W | etcdserver: failed to apply request \"header:<ID:1 >"
+            + " put:<key:\\\"/registry/secrets/shop/signing-key\\\" value_size:9 >\"",
+        "{\"level\":\"fatal\",\"ts\":\"2026-12-01T06:30:00.000Z\",\"caller\":\"mvcc/kvstore.go:1\","
+            + "\"msg\":\"failed to read\",\"error\":\"bad key /a/secrets/shop/signing-key\"}",
+        "Error from server: etcdserver: request timed out, key: /registry/secrets/shop/signing-key"
+      })
+  void hidesNamesOfSecretsInQuotedErrors(String line) {
+    assertThat(explained(line + "\n").toString())
+        .contains("secrets/shop/*")
+        .doesNotContain("signing-key");
+  }
+
+  @Test
+  void keepsNamesOfFilesInQuotedErrors() {
+    String line =
+        "2026-12-01 06:30:00.000000 C | etcdmain: open /run/secrets/server.key: no such file\n";
+
+    assertThat(explained(line).toString()).contains("/run/secrets/server.key");
   }
 }

@@ -82,6 +82,11 @@ public final class TopCommand extends ProbeCommand {
       description = "count only keys that begin so, for example /registry/ (default: all)")
   private String prefix;
 
+  @Option(
+      names = "--show-secret-names",
+      description = "show the names of Kubernetes Secrets (default: secrets/NAMESPACE/*)")
+  private boolean showSecretNames;
+
   @Option(names = "--live", description = "count again and again, until Ctrl-C")
   private boolean live;
 
@@ -175,7 +180,10 @@ public final class TopCommand extends ProbeCommand {
     if (stopped.getCount() == 0) {
       next.stop();
     }
-    return next.read(Tool.version(Version.number()), prefix, length.toNanos());
+    return next.read(
+        Tool.version(Version.number()),
+        new KeyWatch.Request(prefix, showSecretNames),
+        length.toNanos());
   }
 
   private void stop() {

@@ -10,9 +10,12 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.watch.access.Access;
+import io.etcdprobe.watch.loop.MemberSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,6 +51,7 @@ class TopTest {
       while (!ends) {
         etcd.put("/registry/configmaps/kube-system/auth", new byte[20_000]);
         etcd.put("/registry/leases/kube-node-lease/node1", new byte[100]);
+        etcd.put("/registry/secrets/shop/signing-key", new byte[10]);
         Thread.sleep(20); // the pace of the load, not a wait for anything
       }
     } catch (IOException failed) {
@@ -90,6 +94,26 @@ class TopTest {
         .startsWith(etcd.url() + ", ")
         .contains("leases/kube-node-lease/node1\n")
         .doesNotContain("configmaps");
+  }
+
+  @Test
+  void hidesNamesOfSecretsFromFindings() throws Exception {
+    try (MemberSources sources = new MemberSources(Access.PLAIN, Duration.ofSeconds(30))) {
+      assertThat(sources.watchKeys(etcd.endpoint(), 1_000_000_000L).toString())
+          .contains("secrets/shop/*")
+          .doesNotContain("signing-key");
+    }
+  }
+
+  @Test
+  void showsNamesOfSecretsOnlyOnRequest() {
+    String endpoints = "--endpoints=" + etcd.url();
+
+    assertThat(ProbeProcess.inside("top", "--for=1s", endpoints).out())
+        .contains("secrets/shop/*\n")
+        .doesNotContain("signing-key");
+    assertThat(ProbeProcess.inside("top", "--for=1s", "--show-secret-names", endpoints).out())
+        .contains("secrets/shop/signing-key\n");
   }
 
   @ParameterizedTest

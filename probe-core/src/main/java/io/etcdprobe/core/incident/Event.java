@@ -5,6 +5,7 @@ import io.etcdprobe.core.json.Interval;
 import io.etcdprobe.core.keys.SlowRequestGroup;
 import io.etcdprobe.core.keys.SlowRequests;
 import io.etcdprobe.core.source.TimeRange;
+import io.etcdprobe.core.text.SecretNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,11 @@ public record Event(
    */
   public record Origin(
       String source, @Nullable Long line, @Nullable String series, @Nullable String quote) {
+
+    /** Hides the names of Secrets in the quote. */
+    public Origin {
+      quote = quote == null ? null : SecretNames.hideInText(quote);
+    }
 
     /** A line of a log. */
     public static Origin line(String source, long line) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Counts writes by key and by groups of keys. Its memory is bounded: it keeps at most some 3,000
@@ -27,6 +28,21 @@ public final class KeyCounter {
   private long allPuts;
   private long allDeletes;
   private long allBytes;
+  private final Function<byte[], String> naming;
+
+  /** Creates a counter that counts Secrets by namespace and never keeps their names. */
+  public KeyCounter() {
+    this(KeyName::of);
+  }
+
+  private KeyCounter(Function<byte[], String> naming) {
+    this.naming = naming;
+  }
+
+  /** Creates a counter that reports Secrets by name, for a user who asked for that. */
+  public static KeyCounter showingSecrets() {
+    return new KeyCounter(KeyName::showingSecrets);
+  }
 
   /**
    * Counts a write.
@@ -37,7 +53,7 @@ public final class KeyCounter {
     long size = key.length + valueBytes;
     allPuts++;
     allBytes += size;
-    String name = KeyName.of(key);
+    String name = naming.apply(key);
     add(puts, name, 1);
     add(bytes, name, size);
   }
@@ -45,7 +61,7 @@ public final class KeyCounter {
   /** Counts a deletion, by a client or as its lease expired. */
   public void delete(byte[] key) {
     allDeletes++;
-    add(deletes, KeyName.of(key), 1);
+    add(deletes, naming.apply(key), 1);
   }
 
   private static void add(HeavyHitters figure, String name, long weight) {

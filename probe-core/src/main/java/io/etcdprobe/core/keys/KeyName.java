@@ -1,6 +1,7 @@
 package io.etcdprobe.core.keys;
 
 import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.text.SecretNames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Map;
  * Names of keys for people, and the groups that a key belongs to. An object of Kubernetes has the
  * name that kubectl knows: {@code configmaps/NAMESPACE/NAME}, {@code nodes/NAME}, {@code
  * certificates.cert-manager.io/NAMESPACE/NAME}. Any other key is its own name. A group is a prefix
- * with {@code /*} at its end.
+ * with {@code /*} at its end. A Secret is known only by its group, see {@link SecretNames}.
  */
 public final class KeyName {
 
@@ -43,21 +44,24 @@ public final class KeyName {
           "controllers/", "replicationcontrollers/",
           "ingress/", "ingresses/");
 
-  /** Resources of OpenShift whose names are tokens, or were in earlier versions. */
-  private static final List<String> SECRET =
-      List.of("oauth/accesstokens/", "oauth/authorizetokens/");
-
   private KeyName() {}
 
   /** The name of a key, without control characters and of bounded length. */
   public static String of(byte[] key) {
-    return ofPrintable(printable(key));
+    return ofPrintable(SecretNames.hideInKey(printable(key)));
   }
 
   /** The same for a key in a line of a log. */
   static String of(String key) {
     boolean plain = key.length() <= LONGEST && OneLine.isPlain(key);
-    return plain ? ofPrintable(key) : of(key.getBytes(StandardCharsets.UTF_8));
+    return plain
+        ? ofPrintable(SecretNames.hideInKey(key))
+        : of(key.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the name of a key even if it is a Secret. Use it only if the user asked for that. */
+  static String showingSecrets(byte[] key) {
+    return ofPrintable(SecretNames.hideTokenInKey(printable(key)));
   }
 
   private static String ofPrintable(String text) {
@@ -70,11 +74,6 @@ public final class KeyName {
   }
 
   private static String ofObject(String path) {
-    for (String secret : SECRET) {
-      if (path.startsWith(secret)) {
-        return secret.substring(0, secret.length() - 1) + ALL;
-      }
-    }
     for (Map.Entry<String, String> resource : RESOURCES.entrySet()) {
       if (path.startsWith(resource.getKey())) {
         return resource.getValue() + path.substring(resource.getKey().length());

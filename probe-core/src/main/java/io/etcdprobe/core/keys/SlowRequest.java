@@ -174,6 +174,9 @@ public final class SlowRequest {
           : KeyName.of(key) + " and others";
     }
     String name = KeyName.of(prefix);
+    if (name.endsWith(KeyName.ALL)) {
+      return name;
+    }
     return name.endsWith("/") ? name + "*" : name + "...";
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.source;
 
 import io.etcdprobe.core.json.Derived;
+import io.etcdprobe.core.text.SecretNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -107,6 +108,11 @@ public record ClientLogError(long line, @Nullable String address, String error) 
               "learner",
               "etcdctl member list shows the learner. Its own log shows what it waits for"),
           rule("", "Read etcd's own log of that time"));
+
+  /** Hides the names of Secrets in the error. */
+  public ClientLogError {
+    error = SecretNames.hideInText(error);
+  }
 
   private static Rule rule(String words, String advice) {
     return new Rule(Pattern.compile(words), advice);

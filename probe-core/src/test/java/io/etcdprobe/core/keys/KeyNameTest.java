@@ -38,6 +38,34 @@ class KeyNameTest {
     assertThat(name(key)).isEqualTo(name);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          /registry/secrets/shop/db,                    secrets/shop/*
+          /kubernetes.io/secrets/shop/db,               secrets/shop/*
+          /registry/secrets/secrets/db,                 secrets/secrets/*
+          /tenant-1/secrets/shop/db,                    /tenant-1/secrets/shop/*
+          /registry/core/secrets/root/shop/db,          core/secrets/root/*
+          /registry/bitnami.com/sealedsecrets/shop/db,  sealedsecrets.bitnami.com/shop/*
+          secrets/db,                                   secrets/*
+          /other/oauth/accesstokens/sha256~abc,         /other/oauth/accesstokens/*
+          /registry/leases/external-secrets/lock,       leases/external-secrets/lock
+          """)
+  void hidesNamesOfSecretsUnderAnyPrefix(String key, String name) {
+    assertThat(name(key)).isEqualTo(name);
+    assertThat(KeyName.of(key)).as("in a log").isEqualTo(name);
+  }
+
+  @Test
+  void showsSecretsOnRequestButNeverTokens() {
+    byte[] secret = "/registry/secrets/shop/db".getBytes(StandardCharsets.UTF_8);
+    byte[] token = "/openshift.io/oauth/accesstokens/abc".getBytes(StandardCharsets.UTF_8);
+
+    assertThat(KeyName.showingSecrets(secret)).isEqualTo("secrets/shop/db");
+    assertThat(KeyName.showingSecrets(token)).isEqualTo("oauth/accesstokens/*");
+  }
+
   @Test
   void shouldGroupByResourceNamespaceAndPrefix() {
     assertThat(KeyName.groups("pods/shop/web-1")).containsExactly("pods/*", "pods/shop/*");
