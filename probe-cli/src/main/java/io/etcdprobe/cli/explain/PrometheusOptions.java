@@ -109,10 +109,20 @@ final class PrometheusOptions {
         ProxyVariables.of(uri, System::getenv));
   }
 
+  /** Returns whether a URL without a scheme means https. Any header may hold a credential. */
+  private boolean impliesTls() {
+    return trustedCa != null
+        || certificate != null
+        || user != null
+        || tokenFile != null
+        || !headers.isEmpty();
+  }
+
   private URI uri() throws UsageException {
     String text = String.valueOf(url);
     try {
-      URI uri = new URI(text.contains("://") ? text : "http://" + text);
+      URI uri =
+          new URI(text.contains("://") ? text : (impliesTls() ? "https://" : "http://") + text);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       if (uri.getRawUserInfo() != null) {
         throw new UsageException(

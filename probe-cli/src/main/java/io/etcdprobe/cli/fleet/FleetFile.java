@@ -268,6 +268,10 @@ final class FleetFile {
       }
     }
     boolean module = others.contains("targets");
+    if (module && has(values, ClusterOptions.ENDPOINTS)) {
+      yaml.add(mapping.line(), name, "a module has targets instead of endpoints; remove endpoints");
+      return null;
+    }
     if (!module && !has(values, ClusterOptions.ENDPOINTS)) {
       // A misspelt key was named already.
       if (faults.size() == before) {

@@ -45,8 +45,9 @@ public record ProbeModule(ClusterPlan plan, List<String> targets) {
    *     it; the message is for the scraper
    */
   ClusterPlan planFor(String target, String name) throws UsageException {
-    boolean tls = plan.endpoints().getFirst().getScheme().equals("https");
-    List<URI> endpoints = Endpoints.parse(List.of(target.split(",", -1)), tls);
+    boolean httpsByDefault = plan.endpoints().getFirst().getScheme().equals("https");
+    List<URI> endpoints = Endpoints.parse(List.of(target.split(",", -1)), httpsByDefault);
+    boolean tls = plan.access().trustedCa() != null || plan.access().certificate() != null;
     if (endpoints.size() > MOST_MEMBERS) {
       throw new UsageException(
           ("the target names %s members, and at most %s are taken; give each cluster as a target of"

@@ -87,7 +87,7 @@ public final class AccessOptions {
   public static List<URI> uris(Settings settings) throws UsageException {
     SettingValue given = Objects.requireNonNull(settings.get(ClusterOptions.ENDPOINTS));
     try {
-      return Endpoints.parse(ValueType.parts(given.text()), tls(settings));
+      return Endpoints.parse(ValueType.parts(given.text()), settings.impliesTls());
     } catch (UsageException refused) {
       throw new UsageException(given.where() + refused.getMessage());
     }
@@ -96,15 +96,15 @@ public final class AccessOptions {
   private MetricsEndpoints metricsAddresses(Settings settings) throws UsageException {
     String given = options.given().getOrDefault(ClusterOptions.METRICS_ENDPOINTS, "");
     try {
-      return MetricsAddresses.parse(ValueType.parts(given), uris(settings), tls(settings));
+      return MetricsAddresses.parse(ValueType.parts(given), uris(settings), settings.impliesTls());
     } catch (UsageException refused) {
       throw new UsageException("--metrics-endpoints: " + refused.getMessage());
     }
   }
 
-  /** Whether an endpoint without a scheme means https. */
-  private static boolean tls(Settings settings) {
-    return settings.get(ClusterOptions.CACERT) != null || settings.get(ClusterOptions.CERT) != null;
+  /** Returns whether an address without a scheme means https, for {@link #credentials()}. */
+  boolean impliesTls() throws UsageException {
+    return settings(null, "", Map.of()).impliesTls();
   }
 
   /**

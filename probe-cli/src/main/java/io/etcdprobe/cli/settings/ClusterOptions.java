@@ -182,7 +182,7 @@ public record ClusterOptions(
 
   static ClusterOptions read(SettingReader reader, Settings settings) {
     Access access = access(reader, settings.password());
-    boolean tls = access.trustedCa() != null || access.certificate() != null;
+    boolean tls = settings.impliesTls();
     List<URI> endpoints = endpoints(reader, tls);
     return new ClusterOptions(
         endpoints,

@@ -159,6 +159,17 @@ public final class Settings {
     return values.get(setting);
   }
 
+  /**
+   * Returns whether an address without a scheme means https. It does if there is a TLS setting or a
+   * user, so that a password is sent in clear text only to a URL that begins with http://.
+   */
+  boolean impliesTls() {
+    return given(ClusterOptions.CACERT)
+        || given(ClusterOptions.CERT)
+        || given(ClusterOptions.SERVER_NAME)
+        || given(ClusterOptions.USER);
+  }
+
   /** Whether a value is not the default. */
   boolean given(Setting<?> setting) {
     SettingValue value = get(setting);

@@ -27,7 +27,7 @@ public final class SidecarAddress {
     try {
       return SidecarHttp.lastVerdict(
           access.credentials(),
-          Endpoints.parse(List.of(address), false).getFirst(),
+          Endpoints.parse(List.of(address), access.impliesTls()).getFirst(),
           access.timeout(),
           oldest,
           inspect);

@@ -288,6 +288,35 @@ class FleetFilesTest {
   }
 
   @Test
+  void sendsThePasswordOfAModuleInClearTextOnlyToAnHttpUrl() throws Exception {
+    write("password", "hunter2\n");
+    Path file =
+        write(
+            "a.yaml",
+            "modules: [{name: m, targets: ['10.0.*:2379'], user: me, password-file: password}]\n");
+    ProbeModule module = read(file).modules().getFirst();
+
+    assertThatThrownBy(() -> module.planFor("10.0.0.1:2379", "x"))
+        .hasMessageContaining("ask for http://");
+    assertThat(module.planFor("http://10.0.0.1:2379", "x").endpoints()).hasSize(1);
+  }
+
+  /** An https endpoint there would look as if it protected the module's password. */
+  @Test
+  void refusesEndpointsInAModule() throws Exception {
+    Path file =
+        write(
+            "a.yaml",
+            """
+            modules:
+              - {name: good, targets: ['a:1']}
+              - {name: bad, targets: ['a:1'], endpoints: 'https://a:1'}
+            """);
+
+    assertThat(read(file).faults()).singleElement().asString().contains("remove endpoints");
+  }
+
+  @Test
   void shouldWriteForAScraperOnlyIfTheModuleSaysSo() throws Exception {
     Path file =
         write("a.yaml", "modules: [{name: m, targets: ['10.0.*:2379'], no-writes: false}]\n");
