@@ -3,14 +3,12 @@ package io.etcdprobe.core.keys;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Counts writes by key and by groups of keys. Its memory is bounded: it keeps at most some 3,000
+ * Counts writes by key and by groups of keys. Its memory is bounded: it keeps at most about 4,000
  * names. It reports the {@linkplain HeavyPrefixes smallest groups} with a notable part. Use from
  * one thread.
  */
@@ -25,6 +23,13 @@ public final class KeyCounter {
   private final HeavyHitters puts = new HeavyHitters(CAPACITY);
   private final HeavyHitters deletes = new HeavyHitters(CAPACITY);
   private final HeavyHitters bytes = new HeavyHitters(CAPACITY);
+
+  /**
+   * The puts, deletes and bytes of each name since it was added. A name stays while it is a heavy
+   * hitter by any of the three, so a key with few but large writes keeps its number of writes.
+   */
+  private final Map<String, long[]> totals = new HashMap<>();
+
   private long allPuts;
   private long allDeletes;
   private long allBytes;
@@ -53,20 +58,37 @@ public final class KeyCounter {
     long size = key.length + valueBytes;
     allPuts++;
     allBytes += size;
-    String name = naming.apply(key);
-    add(puts, name, 1);
-    add(bytes, name, size);
+    count(key, 1, 0, size);
   }
 
   /** Counts a deletion, by a client or as its lease expired. */
   public void delete(byte[] key) {
     allDeletes++;
-    add(deletes, naming.apply(key), 1);
+    count(key, 0, 1, 0);
   }
 
-  private static void add(HeavyHitters figure, String name, long weight) {
-    figure.add(name, weight);
-    KeyName.groups(name).forEach(group -> figure.add(group, weight));
+  private void count(byte[] key, long morePuts, long moreDeletes, long moreBytes) {
+    String name = naming.apply(key);
+    add(name, morePuts, moreDeletes, moreBytes);
+    KeyName.groups(name).forEach(group -> add(group, morePuts, moreDeletes, moreBytes));
+    // The three lists of heavy hitters hold at most 6 * CAPACITY names together.
+    if (totals.size() > 8 * CAPACITY) {
+      totals.keySet().removeIf(each -> !isHeavy(each));
+    }
+  }
+
+  private void add(String name, long morePuts, long moreDeletes, long moreBytes) {
+    puts.add(name, morePuts);
+    deletes.add(name, moreDeletes);
+    bytes.add(name, moreBytes);
+    long[] total = totals.computeIfAbsent(name, _ -> new long[3]);
+    total[0] += morePuts;
+    total[1] += moreDeletes;
+    total[2] += moreBytes;
+  }
+
+  private boolean isHeavy(String name) {
+    return puts.weight(name) > 0 || deletes.weight(name) > 0 || bytes.weight(name) > 0;
   }
 
   /** How many puts and deletes were counted. */
@@ -85,16 +107,9 @@ public final class KeyCounter {
    * @param nanos how long that took, above 0
    */
   public KeyActivity over(long nanos) {
-    Set<String> names = new HashSet<>(puts.items());
-    names.addAll(deletes.items());
-    names.addAll(bytes.items());
     double seconds = nanos / 1e9;
     List<KeyGroup> groups = new ArrayList<>();
-    Map<String, long[]> all = new HashMap<>();
-    for (String name : names) {
-      all.put(name, new long[] {puts.weight(name), deletes.weight(name), bytes.weight(name)});
-    }
-    HeavyPrefixes.of(all, figures -> notable(figures[0] + figures[1], figures[2]))
+    HeavyPrefixes.of(totals, figures -> notable(figures[0] + figures[1], figures[2]))
         .forEach((name, figures) -> groups.add(group(name, figures, seconds)));
     groups.sort(
         Comparator.comparingDouble(KeyGroup::bytesShare)

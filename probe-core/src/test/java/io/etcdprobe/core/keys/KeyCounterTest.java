@@ -43,6 +43,20 @@ class KeyCounterTest {
   }
 
   @Test
+  void countsEachWriteOfALargeKeyAmongManySmallOnes() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 10_000; i++) {
+      if (i % 1000 == 0) {
+        counter.put(key("/registry/configmaps/shop/big"), 500_000);
+      }
+      counter.put(key("/registry/events/shop/e" + i), 100);
+    }
+
+    assertThat(counter.over(10 * SECOND).text(true).orElseThrow())
+        .startsWith("configmaps/shop/big: 1 writes/s of 500 kB, ");
+  }
+
+  @Test
   void shouldCountAKeyOnlyOnce() {
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 100; i++) {
