@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.grpc;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.etcdprobe.core.keys.KeyActivity;
 import io.etcdprobe.core.keys.KeyCounter;
 import io.etcdprobe.core.member.ReadError;
@@ -34,37 +34,37 @@ import org.jspecify.annotations.Nullable;
  * each new value with its key, so the watch ends early if that is too much: it takes 16 MB at once
  * and 4 MB a second. It has a connection of its own, which delays no other request. It needs the
  * right to read the keys.
+ *
+ * <p>It does not set the option {@code fragment}, because splitting messages costs the member CPU
+ * time that {@code etcdctl watch} does not.
  */
 public final class KeyWatch {
 
-  /**
-   * No message is longer: etcd sends parts of its longest request and 512 KiB
-   * (--max-request-bytes).
-   */
-  private static final int LONGEST_MESSAGE = 16 << 20;
-
-  private static final MethodDescriptor<WatchRequest, KeyChanges> METHOD =
-      WatchGrpc.getWatchMethod().toBuilder(
-              WatchGrpc.getWatchMethod().getRequestMarshaller(), new KeyChanges.Marshaller())
-          .build();
-
-  /** Asks for long messages in parts (rpc.proto, fragment), which jetcd's stubs lack. */
-  private static final UnknownFieldSet FRAGMENTS =
-      UnknownFieldSet.newBuilder()
-          .addField(8, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
-          .build();
+  private static final MethodDescriptor<WatchRequest, WatchResponse> METHOD =
+      WatchGrpc.getWatchMethod();
 
   /**
    * What to watch.
    *
    * @param prefix of the keys; empty for all
    * @param secretNames whether Secrets are reported by name instead of by namespace
+   * @param deletions whether the member sends deletions too
+   * @param maxMessageBytes size of the largest message to accept. A larger one ends the watch
    */
-  public record Request(String prefix, boolean secretNames) {
+  public record Request(
+      String prefix, boolean secretNames, boolean deletions, int maxMessageBytes) {
 
-    /** Returns the request for findings, which anyone who reaches the listener may read. */
+    /** Returns the request for {@code top}. */
+    public static Request forTop(String prefix, boolean secretNames) {
+      return new Request(prefix, secretNames, true, 16 << 20);
+    }
+
+    /**
+     * Returns the request for findings, which anyone who reaches the listener may read. A message
+     * is buffered whole, and a sidecar has only 16 MiB for the buffers of all its connections.
+     */
     public static Request forFindings() {
-      return new Request("", false);
+      return new Request("", false, false, 4 << 20);
     }
   }
 
@@ -116,10 +116,16 @@ public final class KeyWatch {
   /** The nanoseconds from the begin of this watch to the next that keep the limits a second. */
   public static long leastPeriodNanos(KeyActivity counted) {
     double changes = counted.putsPerSecond() + counted.deletesPerSecond();
-    return Math.round(
-        counted.watchedNanos()
-            * Math.max(
-                counted.bytesPerSecond() / BYTES.perSecond(), changes / CHANGES.perSecond()));
+    long period =
+        Math.round(
+            counted.watchedNanos()
+                * Math.max(
+                    counted.bytesPerSecond() / BYTES.perSecond(), changes / CHANGES.perSecond()));
+    // The member has encoded a dropped message, too.
+    return period
+        + (counted.droppedMessage()
+            ? TimeUnit.SECONDS.toNanos(BYTES.atOnce() / BYTES.perSecond())
+            : 0);
   }
 
   /** Ends the watch early, from another thread. What was counted until then is its result. */
@@ -137,7 +143,7 @@ public final class KeyWatch {
     Identity identity = channels.identity();
     KeptChannel.Line line = new KeptChannel.Line(channels.open(identity), identity);
     try {
-      WatchRequest request = request(wanted.prefix());
+      WatchRequest request = request(wanted);
       Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
       Stream stream = new Stream(wanted);
       Status failure = stream.run(line, "", request, deadline, nanos);
@@ -173,15 +179,18 @@ public final class KeyWatch {
                     + " may not read these keys"));
   }
 
-  private static WatchRequest request(String prefix) {
+  /** Returns the request of {@code etcdctl watch --prefix}, at most with a filter added. */
+  static WatchRequest request(Request wanted) {
+    String prefix = wanted.prefix();
     byte[] from = prefix.isEmpty() ? new byte[1] : prefix.getBytes(StandardCharsets.UTF_8);
-    return WatchRequest.newBuilder()
-        .setCreateRequest(
-            WatchCreateRequest.newBuilder()
-                .setKey(ByteString.copyFrom(from))
-                .setRangeEnd(ByteString.copyFrom(prefix.isEmpty() ? from : after(from)))
-                .setUnknownFields(FRAGMENTS))
-        .build();
+    WatchCreateRequest.Builder create =
+        WatchCreateRequest.newBuilder()
+            .setKey(ByteString.copyFrom(from))
+            .setRangeEnd(ByteString.copyFrom(prefix.isEmpty() ? from : after(from)));
+    if (!wanted.deletions()) {
+      create.addFilters(WatchCreateRequest.FilterType.NODELETE);
+    }
+    return WatchRequest.newBuilder().setCreateRequest(create).build();
   }
 
   /** The first key behind all that begin so. The bytes of text are below 0xff. */
@@ -208,8 +217,9 @@ public final class KeyWatch {
   }
 
   /** One call. Its methods run on the connections' thread, except for {@link #run}. */
-  private final class Stream extends ClientCall.Listener<KeyChanges> {
+  private final class Stream extends ClientCall.Listener<KeyChanges> implements KeyChanges.Sink {
 
+    private final int maxMessageBytes;
     private final KeyCounter counter;
     private final CountDownLatch created = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -217,8 +227,10 @@ public final class KeyWatch {
     private @Nullable Status failure;
     private long createdAt;
     private long endedAt;
+    private boolean dropped;
 
     Stream(Request wanted) {
+      maxMessageBytes = wanted.maxMessageBytes();
       counter = wanted.secretNames() ? KeyCounter.showingSecrets() : new KeyCounter();
     }
 
@@ -229,10 +241,11 @@ public final class KeyWatch {
       ClientCall<WatchRequest, KeyChanges> open =
           AuthToken.bearing(line.channel(), token)
               .newCall(
-                  METHOD,
+                  METHOD.toBuilder(METHOD.getRequestMarshaller(), new KeyChanges.Marshaller(this))
+                      .build(),
                   CallOptions.DEFAULT
                       .withExecutor(Runnable::run)
-                      .withMaxInboundMessageSize(LONGEST_MESSAGE));
+                      .withMaxInboundMessageSize(maxMessageBytes));
       synchronized (this) {
         call = open;
       }
@@ -260,6 +273,18 @@ public final class KeyWatch {
     }
 
     @Override
+    public synchronized void changed(byte[] key, int valueBytes, boolean deleted) {
+      if (ended.getCount() == 0) {
+        return;
+      }
+      if (deleted) {
+        counter.delete(key);
+      } else {
+        counter.put(key, valueBytes);
+      }
+    }
+
+    @Override
     public synchronized void onMessage(KeyChanges message) {
       if (ended.getCount() == 0 || call == null) {
         return;
@@ -272,7 +297,6 @@ public final class KeyWatch {
         createdAt = System.nanoTime();
         created.countDown();
       }
-      message.count(counter);
       long passed = System.nanoTime() - createdAt;
       if (bytes.exceeded(counter.bytes(), passed) || CHANGES.exceeded(counter.changes(), passed)) {
         end(null);
@@ -282,7 +306,15 @@ public final class KeyWatch {
     }
 
     @Override
-    public void onClose(Status status, Metadata trailers) {
+    public synchronized void onClose(Status status, Metadata trailers) {
+      // gRPC refuses a message that is too large by its header, and cancels the call.
+      if (created.getCount() == 0
+          && ended.getCount() > 0
+          && status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+        dropped = true;
+        end(null);
+        return;
+      }
       end(status.isOk() ? Status.UNAVAILABLE.withDescription("ended by the member") : status);
     }
 
@@ -296,7 +328,8 @@ public final class KeyWatch {
     }
 
     synchronized KeyActivity counted() {
-      return counter.over(Math.max(1, endedAt - createdAt));
+      KeyActivity counted = counter.over(Math.max(1, endedAt - createdAt));
+      return dropped ? counted.withDroppedMessage() : counted;
     }
   }
 }

@@ -4,6 +4,8 @@ import static io.etcdprobe.watch.grpc.Asked.answer;
 import static io.etcdprobe.watch.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcdprobe.core.keys.KeyActivity;
 import io.etcdprobe.core.keys.KeyGroup;
 import io.etcdprobe.core.member.ReadError.Kind;
@@ -83,23 +85,30 @@ class KeyWatchTest {
   }
 
   private static KeyWatch.Request keys(String prefix) {
-    return new KeyWatch.Request(prefix, false);
+    return KeyWatch.Request.forTop(prefix, false);
   }
 
-  /** Runs a watch until enough was written, and writes until it ends. */
-  private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
+  /** Starts a watch, and returns once the member has it. */
+  private static CompletableFuture<ReadResult<KeyActivity>> started(
+      KeyWatch watch, KeyWatch.Request request) throws Exception {
     Await.until("the member has dropped the watch of the test before", () -> !isWatched());
     CompletableFuture<ReadResult<KeyActivity>> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(
             () -> {
               try {
-                result.complete(watch.run(keys(prefix), LONG));
+                result.complete(watch.run(request, LONG));
               } catch (InterruptedException | RuntimeException defect) {
                 result.completeExceptionally(defect);
               }
             });
     Await.until("the watch has begun", () -> result.isDone() || isWatched());
+    return result;
+  }
+
+  /** Runs a watch until enough was written, and writes until it ends. */
+  private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
+    CompletableFuture<ReadResult<KeyActivity>> result = started(watch, keys(prefix));
     for (int i = 0; i < rounds && !result.isDone(); i++) {
       etcd.put("/registry/configmaps/kube-system/auth", new byte[300_000]);
       etcd.put(
@@ -144,6 +153,48 @@ class KeyWatchTest {
 
     double bytes = activity.bytesPerSecond() * activity.watchedNanos() / 1e9;
     assertThat(bytes).isBetween(1e6, 2e6);
+  }
+
+  @Test
+  @Order(2)
+  void receivesNoDeletionsForFindings() throws Exception {
+    etcd.put("old", new byte[1]);
+    KeyWatch watch = watch(null, new KeyWatch.Limit(1000, 0));
+    CompletableFuture<ReadResult<KeyActivity>> result =
+        started(watch, KeyWatch.Request.forFindings());
+
+    etcd.ctl("del", "old");
+    etcd.put("ends-the-watch", new byte[2000]);
+
+    KeyActivity activity = answer(result.get());
+    assertThat(activity.putsPerSecond()).isPositive();
+    assertThat(activity.deletesPerSecond()).isZero();
+  }
+
+  @Test
+  @Order(2)
+  void reportsAMessageThatIsTooLargeAndKeepsEarlierCounts() throws Exception {
+    KeyWatch watch = watch(null, KeyWatch.BYTES);
+    CompletableFuture<ReadResult<KeyActivity>> result =
+        started(watch, new KeyWatch.Request("", false, true, 10_000));
+
+    etcd.put("small", new byte[1]);
+    etcd.put("large", new byte[20_000]);
+
+    KeyActivity activity = answer(result.get());
+    assertThat(activity.droppedMessage()).isTrue();
+    assertThat(activity.groups()).extracting(KeyGroup::name).containsExactly("small");
+    assertThat(activity.text(true)).as("a finding would name the wrong key").isEmpty();
+  }
+
+  @Test
+  void setsNoOptionThatEtcdctlWatchLacks() {
+    assertThat(KeyWatch.request(keys("a")).getCreateRequest())
+        .isEqualTo(
+            WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setRangeEnd(ByteString.copyFromUtf8("b"))
+                .build());
   }
 
   @Test

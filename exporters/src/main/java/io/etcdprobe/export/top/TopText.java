@@ -29,6 +29,11 @@ public final class TopText {
                 LatencyText.significant(keys.putsPerSecond()),
                 LatencyText.significant(keys.deletesPerSecond()),
                 rate(keys.bytesPerSecond())));
+    if (keys.droppedMessage()) {
+      out.println(
+          "Note: these rates are too low. Counting stopped at a message too large to read.");
+      out.println("A bulk deletion can cause that. Run top again, or narrow it with --prefix.");
+    }
     if (!keys.groups().isEmpty()) {
       out.println();
       out.println(row("writes/s", "deletes/s", "mean size", "of bytes", "keys"));

@@ -72,6 +72,22 @@ class TopTextTest {
   }
 
   @Test
+  void notesADroppedMessage() {
+    TopReport report =
+        new TopReport(
+            FLOOD.tool(),
+            FLOOD.time(),
+            FLOOD.endpoint(),
+            FLOOD.keys().withDroppedMessage(),
+            List.of());
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
+
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("Note: these rates are too low.");
+  }
+
+  @Test
   void shouldReadItsOwnJson() throws Exception {
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     DocumentType.TOP.write(FLOOD, json);

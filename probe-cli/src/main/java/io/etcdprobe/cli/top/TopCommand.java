@@ -182,7 +182,7 @@ public final class TopCommand extends ProbeCommand {
     }
     return next.read(
         Tool.version(Version.number()),
-        new KeyWatch.Request(prefix, showSecretNames),
+        KeyWatch.Request.forTop(prefix, showSecretNames),
         length.toNanos());
   }
 

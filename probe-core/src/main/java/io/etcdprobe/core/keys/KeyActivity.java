@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param uncountedShare by how much a group's share may be too low, as there were too many
  *     different keys to count each, 0 to 1
  * @param groups those with a notable part of the writes or bytes, the most bytes first
+ * @param droppedMessage whether the watch ended at a message that was too large to read. The
+ *     changes in it are not counted
  */
 public record KeyActivity(
     long watchedNanos,
@@ -23,7 +25,8 @@ public record KeyActivity(
     double deletesPerSecond,
     double bytesPerSecond,
     double uncountedShare,
-    List<KeyGroup> groups) {
+    List<KeyGroup> groups,
+    boolean droppedMessage) {
 
   /** The smallest share that is worth a name in a finding. */
   private static final double WORTH_A_NAME = 0.2;
@@ -33,11 +36,44 @@ public record KeyActivity(
     groups = List.copyOf(groups);
   }
 
-  /** The group with the most bytes, or with the most changes; empty if none stands out. */
+  /** Creates the result of a watch that read every message. */
+  public KeyActivity(
+      long watchedNanos,
+      double putsPerSecond,
+      double deletesPerSecond,
+      double bytesPerSecond,
+      double uncountedShare,
+      List<KeyGroup> groups) {
+    this(
+        watchedNanos,
+        putsPerSecond,
+        deletesPerSecond,
+        bytesPerSecond,
+        uncountedShare,
+        groups,
+        false);
+  }
+
+  /** Returns the same counts, marked as incomplete. */
+  public KeyActivity withDroppedMessage() {
+    return new KeyActivity(
+        watchedNanos,
+        putsPerSecond,
+        deletesPerSecond,
+        bytesPerSecond,
+        uncountedShare,
+        groups,
+        true);
+  }
+
+  /**
+   * Returns the group with the most bytes, or with the most changes; empty if none stands out, or
+   * if a dropped message may have held a larger one.
+   */
   public Optional<KeyGroup> largest(boolean byBytes) {
     return groups.stream()
         .max(Comparator.comparingDouble(group -> share(group, byBytes)))
-        .filter(group -> share(group, byBytes) >= WORTH_A_NAME);
+        .filter(group -> !droppedMessage && share(group, byBytes) >= WORTH_A_NAME);
   }
 
   private static double share(KeyGroup group, boolean byBytes) {
