@@ -3,6 +3,7 @@ package io.etcdprobe.watch.load;
 import io.etcdprobe.core.json.Tool;
 import io.etcdprobe.core.keys.DatabaseGrowth;
 import io.etcdprobe.core.keys.KeyActivity;
+import io.etcdprobe.core.keys.RaftTraffic;
 import io.etcdprobe.core.keys.TopReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
@@ -70,10 +71,14 @@ public final class TopReader {
       ReadResult<KeyActivity> counted = keys.run(request, nanos);
       stopped.countDown();
       List<DatabaseGrowth> databases = new ArrayList<>();
+      RaftTraffic raft = null;
       for (Member member : members) {
         DatabaseGrowth database = member.end();
         if (database != null) {
           databases.add(database);
+        }
+        if (member.raft != null && (raft == null || member.endpoint.equals(endpoint))) {
+          raft = member.raft;
         }
       }
       KeyActivity activity = counted.answer();
@@ -83,7 +88,7 @@ public final class TopReader {
           : ReadResult.answered(
               counted.startNanos(),
               counted.endNanos(),
-              new TopReport(tool, Instant.now(), endpoint.toString(), activity, databases));
+              new TopReport(tool, Instant.now(), endpoint.toString(), activity, databases, raft));
     } finally {
       members.forEach(member -> member.source.close());
     }
@@ -111,6 +116,9 @@ public final class TopReader {
     private final MemberSource source;
     private final List<DatabaseSize> sizes = new ArrayList<>();
     private @Nullable MetricsReading last;
+    private @Nullable MetricsReading first;
+    private long firstNanos;
+    private @Nullable RaftTraffic raft;
     private @Nullable Thread thread;
 
     Member(URI endpoint, MemberSource source) {
@@ -133,10 +141,24 @@ public final class TopReader {
             sizes.add(size);
             last = reading.answer();
           }
+          countEntries(reading);
         } while (!ends
             && (stopped.await(READ_EVERY_NANOS, TimeUnit.NANOSECONDS) || stopped.getCount() > 0));
       } catch (InterruptedException ended) {
         // What was read counts.
+      }
+    }
+
+    private void countEntries(ReadResult<MetricsReading> reading) {
+      MetricsReading metrics = reading.answer();
+      if (metrics == null) {
+        return;
+      }
+      if (first == null) {
+        first = metrics;
+        firstNanos = reading.endNanos();
+      } else {
+        raft = RaftTraffic.between(first, metrics, reading.endNanos() - firstNanos);
       }
     }
 

@@ -15,18 +15,13 @@ public final class MetricsReadings {
   /** The label by which each of these metrics is divided. */
   private static final Map<String, Set<String>> BY_LABEL =
       Map.of(
-          "To",
-          EtcdMetric.BY_RECEIVER,
-          "From",
-          EtcdMetric.BY_SENDER,
-          "Remote",
-          EtcdMetric.BY_REMOTE,
-          "server_id",
-          EtcdMetric.BY_SERVER,
-          "server_version",
-          EtcdMetric.BY_VERSION,
-          "cluster_version",
-          EtcdMetric.BY_CLUSTER_VERSION);
+          "To", EtcdMetric.BY_RECEIVER,
+          "From", EtcdMetric.BY_SENDER,
+          "Remote", EtcdMetric.BY_REMOTE,
+          "server_id", EtcdMetric.BY_SERVER,
+          "server_version", EtcdMetric.BY_VERSION,
+          "cluster_version", EtcdMetric.BY_CLUSTER_VERSION,
+          "action", EtcdMetric.BY_ACTION);
 
   private MetricsReadings() {}
 

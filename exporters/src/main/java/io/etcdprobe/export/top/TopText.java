@@ -3,6 +3,7 @@ package io.etcdprobe.export.top;
 import io.etcdprobe.core.keys.DatabaseGrowth;
 import io.etcdprobe.core.keys.KeyActivity;
 import io.etcdprobe.core.keys.KeyGroup;
+import io.etcdprobe.core.keys.RaftTraffic;
 import io.etcdprobe.core.keys.TopReport;
 import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.core.text.OneLine;
@@ -29,11 +30,7 @@ public final class TopText {
                 LatencyText.significant(keys.putsPerSecond()),
                 LatencyText.significant(keys.deletesPerSecond()),
                 rate(keys.bytesPerSecond())));
-    if (keys.droppedMessage()) {
-      out.println(
-          "Note: these rates are too low. Counting stopped at a message too large to read.");
-      out.println("A bulk deletion can cause that. Run top again, or narrow it with --prefix.");
-    }
+    printNotes(report, out);
     if (!keys.groups().isEmpty()) {
       out.println();
       out.println(row("writes/s", "deletes/s", "mean size", "of bytes", "keys"));
@@ -61,6 +58,27 @@ public final class TopText {
               rate(database.growthBytesPerSecond()),
               left == null ? "-" : LatencyText.of(left),
               database.endpoint()));
+    }
+  }
+
+  /** Prints what the rates leave out. */
+  private static void printNotes(TopReport report, PrintStream out) {
+    if (report.keys().droppedMessage()) {
+      out.println(
+          "Note: these rates are too low. Counting stopped at a message too large to read.");
+      out.println("A bulk deletion can cause that. Run top again, or narrow it with --prefix.");
+    }
+    RaftTraffic raft = report.raft();
+    if (raft != null && raft.v2WritesPerSecond() > 0) {
+      out.println(
+          "Note: %s more writes/s go to the v2 store, whose keys top can't see."
+              .formatted(LatencyText.significant(raft.v2WritesPerSecond())));
+    }
+    if (raft != null && raft.mostlyUnseenBy(report.keys())) {
+      out.println(
+          "Note: Raft commits %s entries/s, and most of them change no watched key."
+              .formatted(LatencyText.significant(raft.entriesPerSecond())));
+      out.println("They can be leases, logins, failed transactions or keys outside --prefix.");
     }
   }
 

@@ -6,6 +6,7 @@ import io.etcdprobe.core.json.Tool;
 import io.etcdprobe.core.keys.DatabaseGrowth;
 import io.etcdprobe.core.keys.KeyActivity;
 import io.etcdprobe.core.keys.KeyGroup;
+import io.etcdprobe.core.keys.RaftTraffic;
 import io.etcdprobe.core.keys.TopReport;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
@@ -47,7 +48,8 @@ class TopTextTest {
                   2_147_483_648L,
                   1_540_000,
                   867_000_000_000L),
-              new DatabaseGrowth("http://10.0.0.2:2379", 900_000_000, 1000, null, -5e6, null)));
+              new DatabaseGrowth("http://10.0.0.2:2379", 900_000_000, 1000, null, -5e6, null)),
+          new RaftTraffic(44, 0));
 
   @Test
   void shouldShowWhoWritesAndHowTheDatabasesGrow() {
@@ -71,20 +73,28 @@ class TopTextTest {
             """);
   }
 
+  private static String text(KeyActivity keys, RaftTraffic raft) {
+    TopReport report =
+        new TopReport(FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
   @Test
   void notesADroppedMessage() {
-    TopReport report =
-        new TopReport(
-            FLOOD.tool(),
-            FLOOD.time(),
-            FLOOD.endpoint(),
-            FLOOD.keys().withDroppedMessage(),
-            List.of());
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    assertThat(text(FLOOD.keys().withDroppedMessage(), new RaftTraffic(44, 0)))
+        .contains("Note: these rates are too low.");
+  }
 
-    TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
+  @Test
+  void notesEntriesThatTheWatchDoesNotSeeButNotThoseOfSidecars() {
+    KeyActivity idle = new KeyActivity(10_000_000_000L, 0, 0, 0, 0, List.of());
 
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("Note: these rates are too low.");
+    assertThat(text(idle, new RaftTraffic(6, 0))).doesNotContain("Note");
+    assertThat(text(idle, new RaftTraffic(3, 0.1))).contains("0.1 more writes/s go to the v2");
+    assertThat(text(idle, new RaftTraffic(90, 0))).contains("Raft commits 90 entries/s");
+    assertThat(text(idle, new RaftTraffic(90, 88))).doesNotContain("Raft commits");
   }
 
   @Test

@@ -14,9 +14,14 @@ import io.etcdprobe.watch.access.Access;
 import io.etcdprobe.watch.loop.MemberSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,6 +99,28 @@ class TopTest {
         .startsWith(etcd.url() + ", ")
         .contains("leases/kube-node-lease/node1\n")
         .doesNotContain("configmaps");
+  }
+
+  @Test
+  void notesWritesToTheV2Store(@TempDir(factory = MemoryDirectory.class) Path scratch)
+      throws Exception {
+    try (EtcdMember member = EtcdMember.launch(EtcdBuild.onPath(), scratch, "--enable-v2");
+        HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      EtcdMember.awaitHealthy(member.url());
+      HttpRequest write =
+          HttpRequest.newBuilder(URI.create(member.url() + "/v2/keys/leader?value=a"))
+              .PUT(HttpRequest.BodyPublishers.noBody())
+              .build();
+
+      CompletableFuture<Result> top =
+          CompletableFuture.supplyAsync(
+              () -> ProbeProcess.inside("top", "--for=1s", "--endpoints=" + member.url()));
+      while (!top.isDone()) {
+        assertThat(client.send(write, BodyHandlers.discarding()).statusCode()).isIn(200, 201);
+      }
+
+      assertThat(top.get().out()).contains(": 0 writes/s, ", " more writes/s go to the v2 store");
+    }
   }
 
   @Test

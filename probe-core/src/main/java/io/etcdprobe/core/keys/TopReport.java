@@ -3,6 +3,7 @@ package io.etcdprobe.core.keys;
 import io.etcdprobe.core.json.Tool;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which keys a cluster writes, and how its databases grow.
@@ -12,9 +13,15 @@ import java.util.List;
  * @param endpoint of the member whose keys were watched
  * @param keys what was written
  * @param databases those of the given members whose metrics could be read
+ * @param raft what the cluster committed meanwhile; null if no member's metrics show it
  */
 public record TopReport(
-    Tool tool, Instant time, String endpoint, KeyActivity keys, List<DatabaseGrowth> databases) {
+    Tool tool,
+    Instant time,
+    String endpoint,
+    KeyActivity keys,
+    List<DatabaseGrowth> databases,
+    @Nullable RaftTraffic raft) {
 
   /** Takes a copy of the list. */
   public TopReport {

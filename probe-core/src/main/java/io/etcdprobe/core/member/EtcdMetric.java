@@ -63,6 +63,9 @@ public final class EtcdMetric {
    */
   public static final String SNAPSHOT_MESSAGES = SENT + "{grpc_method=\"Snapshot\"}";
 
+  /** Writes to the v2 store, which no v3 watch sees. Membership changes are among them. */
+  public static final String V2_WRITES = "etcd_debugging_store_writes_total";
+
   public static final String DESCRIPTORS = "process_open_fds";
   public static final String DESCRIPTOR_LIMIT = "process_max_fds";
   public static final String CPU_SECONDS = "process_cpu_seconds_total";
@@ -103,6 +106,9 @@ public final class EtcdMetric {
   /** Counters and gauges with a label {@code From}. */
   public static final Set<String> BY_SENDER =
       Set.of(PEER_RECEIVED_BYTES, PEER_RECEIVED_FAILURES, SNAPSHOT_RECEIVING, SNAPSHOT_RECEIVED);
+
+  /** Counters with a label {@code action}. */
+  public static final Set<String> BY_ACTION = Set.of(V2_WRITES);
 
   /** Gauges of 1 with a label {@code server_version}. */
   public static final Set<String> BY_VERSION = Set.of(SERVER_VERSION);
