@@ -3,6 +3,7 @@ package io.etcdprobe.watch.history;
 import io.airlift.compress.zstd.ZstdInputStream;
 import io.etcdprobe.watch.logstore.TarArchive;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
@@ -65,7 +67,9 @@ final class Decompression {
    * @throws IOException if the stream fails or breaks off; the files before that count
    */
   static void unzip(InputStream raw, TarArchive.Taker taker) throws IOException {
-    Counted counted = new Counted(raw);
+    ZipEnd end = new ZipEnd(raw);
+    Counted counted = new Counted(end);
+    int files = 0;
     try (ZipInputStream zip = new ZipInputStream(counted, StandardCharsets.ISO_8859_1)) {
       Bounded content = new Bounded(zip, counted);
       for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
@@ -73,6 +77,11 @@ final class Decompression {
           taker.file(file.getName(), content);
         }
         content.transferTo(OutputStream.nullOutputStream());
+        files++;
+      }
+      counted.transferTo(OutputStream.nullOutputStream());
+      if (!end.lists(files)) {
+        throw new EOFException("the archive is truncated or damaged, so files may be missing");
       }
     } catch (IllegalArgumentException broken) {
       throw new IOException("has a damaged file header", broken);
@@ -94,6 +103,44 @@ final class Decompression {
 
     static InputStream open(InputStream in, int mostKib) throws IOException {
       return new XZInputStream(in, mostKib);
+    }
+  }
+
+  /**
+   * Finds the number of files in the end record of a zip archive (APPNOTE.TXT, 4.3.16). {@link
+   * ZipInputStream} stops without an error at a missing or damaged file header.
+   */
+  private static final class ZipEnd extends FilterInputStream {
+
+    private static final int SIGNATURE = 0x504b0506;
+
+    /** The number stands for "see the zip64 record" if all its 16 bits are set. */
+    private static final int ALL_BITS = 0xffff;
+
+    private int lastFour;
+    private long sinceSignature = Long.MIN_VALUE;
+    private int listed = -1;
+
+    ZipEnd(InputStream in) {
+      super(in);
+    }
+
+    boolean lists(int files) {
+      return listed == ALL_BITS || listed == (files & ALL_BITS);
+    }
+
+    @Override
+    public int read(byte[] buffer, int from, int length) throws IOException {
+      int got = super.read(buffer, from, length);
+      for (int at = from; at < from + got; at++) {
+        lastFour = (lastFour << 8) | (buffer[at] & 0xff);
+        if (lastFour == SIGNATURE) {
+          sinceSignature = 0;
+        } else if (++sinceSignature == 8) {
+          listed = Integer.reverseBytes(lastFour) >>> 16;
+        }
+      }
+      return got;
     }
   }
 
@@ -128,6 +175,10 @@ final class Decompression {
   private static final class Bounded extends FilterInputStream {
 
     private final Counted packed;
+
+    /** Is thrown again by each later read, because a decoder may report its error only once. */
+    private @Nullable IOException failure;
+
     private long bytes;
 
     Bounded(InputStream in, Counted packed) {
@@ -156,12 +207,19 @@ final class Decompression {
 
     @Override
     public int read(byte[] buffer, int from, int length) throws IOException {
+      if (failure != null) {
+        throw failure;
+      }
       int got;
       try {
         got = super.read(buffer, from, length);
+      } catch (IOException broken) {
+        failure = broken;
+        throw failure;
       } catch (RuntimeException broken) {
         // The decoder of Zstandard reports broken input so.
-        throw new IOException("is broken: " + broken.getMessage(), broken);
+        failure = new IOException("is broken: " + broken.getMessage(), broken);
+        throw failure;
       }
       bytes += Math.max(0, got);
       if (bytes > FREE_BYTES && bytes / MOST_RATIO > packed.bytes) {

@@ -33,12 +33,25 @@ enum FileType {
   /** {@code disk}, {@code preflight} and others begin so; a watch writes no space there. */
   private static final Pattern OURS = Pattern.compile("\\{\\s+\"schema\" : \"etcd-probe/");
 
-  /** The beginning, for looking at. It leaves the stream where it was. */
+  /**
+   * Returns the beginning and leaves the stream where it was. Of a truncated stream it returns what
+   * there is; the reader of the content then gets the error.
+   */
   static String head(BufferedInputStream in) throws IOException {
     in.mark(MARKED);
-    byte[] head = in.readNBytes(MARKED);
+    byte[] head = new byte[MARKED];
+    int length = 0;
+    try {
+      for (int got = 0; got >= 0 && length < MARKED; length += Math.max(0, got)) {
+        got = in.read(head, length, MARKED - length);
+      }
+    } catch (IOException truncated) {
+      if (length == 0) {
+        throw truncated;
+      }
+    }
     in.reset();
-    return new String(head, StandardCharsets.ISO_8859_1);
+    return new String(head, 0, length, StandardCharsets.ISO_8859_1);
   }
 
   /** Looks at the beginning and leaves the stream where it was. */

@@ -48,6 +48,8 @@ public final class HistoryReader {
 
   private static final int DEEPEST = 40;
 
+  private static final String TRUNCATED = "breaks off: ";
+
   /** An archive may contain itself. */
   private static final int MOST_ARCHIVES = 4;
 
@@ -149,8 +151,11 @@ public final class HistoryReader {
       sources.add(facts);
     } else {
       passed++;
-      if (facts.kind() == Kind.OTHER && facts.problem() != null && unread++ == 0) {
-        firstUnread = facts.name() + " " + facts.problem();
+      String problem = facts.problem();
+      if (problem != null
+          && (facts.kind() == Kind.OTHER || problem.startsWith(TRUNCATED))
+          && unread++ == 0) {
+        firstUnread = facts.name() + " " + problem;
       }
       client = client == null && facts.client() != null ? facts : client;
     }
@@ -189,7 +194,7 @@ public final class HistoryReader {
         TarArchive.read(in, taker);
       }
     } catch (IOException cut) {
-      return SourceFacts.unread(name, "breaks off: " + Decompression.reason(cut));
+      return SourceFacts.unread(name, TRUNCATED + Decompression.reason(cut));
     } finally {
       archives--;
     }
@@ -246,7 +251,7 @@ public final class HistoryReader {
       logs.read(in, name, path);
       problem = logs.problem();
     } catch (IOException cut) {
-      problem = "breaks off: " + Decompression.reason(cut);
+      problem = TRUNCATED + Decompression.reason(cut);
     }
     return new SourceFacts(
         name, Kind.LOG, logs.lines(), logs.understood(), problem, logs.client(), logs.error());

@@ -53,11 +53,11 @@ public final class TarArchive {
     String longName = "";
     while (true) {
       byte[] header = in.readNBytes(BLOCK);
-      if (header.length == 0 || header[0] == 0) {
+      if (header.length > 0 && header[0] == 0) {
         return;
       }
       if (header.length < BLOCK) {
-        throw new EOFException("the archive ends before a file");
+        throw new EOFException("the archive has no end marker, so files may be missing");
       }
       long size = number(header, 124, 12);
       Content content = new Content(in, size);

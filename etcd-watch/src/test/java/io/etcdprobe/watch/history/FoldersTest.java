@@ -162,4 +162,61 @@ class FoldersTest {
         .hasSizeGreaterThan(whole.length / 2)
         .noneMatch(problem -> problem.contains("null"));
   }
+
+  private void assertReportsTruncationAndKeepsTheStall(byte[] archive, int length) {
+    HistoryReader fresh =
+        new HistoryReader(
+            new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+    fresh.read(new ByteArrayInputStream(archive, 0, length), "bundle");
+    Explanation explanation = fresh.explain("test");
+
+    assertThat(explanation.incidents()).as("cut at %d", length).isNotEmpty();
+    assertThat(explanation.sources().getLast().problem())
+        .as("cut at %d", length)
+        .startsWith("breaks off: ");
+  }
+
+  @Test
+  void reportsATarArchiveThatEndsBetweenTwoFiles() {
+    byte[] first = StoreFormatsTest.entry("m1.log", STALL.getBytes(StandardCharsets.UTF_8));
+
+    assertReportsTruncationAndKeepsTheStall(first, first.length);
+  }
+
+  @Test
+  void reportsAZipArchiveThatEndsAnywhereAfterItsFirstFile() throws IOException {
+    byte[] whole = zipOfTwoLogs();
+    String text = new String(whole, StandardCharsets.ISO_8859_1);
+    int second = text.lastIndexOf("PK\3\4");
+
+    for (int length = second; length <= text.lastIndexOf("PK\5\6"); length++) {
+      assertReportsTruncationAndKeepsTheStall(whole, length);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log.gz", "tar.gz"})
+  void readsASmallCompressedFileUpToWhereItIsTruncated(String type) throws IOException {
+    byte[] log = STALL.getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+      out.write(type.equals("tar.gz") ? StoreFormatsTest.entry("m1.log", log) : log);
+      out.flush();
+
+      assertReportsTruncationAndKeepsTheStall(packed.toByteArray(), packed.size());
+    }
+  }
+
+  @Test
+  void reportsAFileOfADirectoryThatIsTruncatedInItsFirstLine() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+      out.write(STALL.getBytes(StandardCharsets.UTF_8), 0, 20);
+      out.flush();
+      Files.write(directory.resolve("m2.log.gz"), packed.toByteArray());
+    }
+    reader.read(directory);
+
+    assertThat(reader.explain("test").sources().getLast().problem()).contains("m2.log.gz");
+  }
 }
