@@ -116,7 +116,9 @@ final class Distribution {
     // The plugin that makes it refuses to work with Maven offline.
     Path sbom = target.resolve("sbom.json");
     if (Files.exists(sbom)) {
-      Files.copy(sbom, home.resolve("sbom.cdx.json"));
+      String complete = Sbom.withRuntime(Files.readString(sbom), jdk, home.resolve("runtime"));
+      Files.writeString(home.resolve("sbom.cdx.json"), complete);
+      Files.writeString(target.resolve(home.getFileName() + ".cdx.json"), complete);
     }
     describe();
     listFiles();
