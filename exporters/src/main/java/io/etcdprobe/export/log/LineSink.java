@@ -39,6 +39,31 @@ public final class LineSink implements AutoCloseable {
   /** Opens the channel that is written to. */
   private interface Outlet {
     FileChannel open() throws IOException;
+
+    /** Returns whether the output already ends in the middle of a line. */
+    default boolean endsMidLine() {
+      return false;
+    }
+  }
+
+  private record FileOutlet(Path path) implements Outlet {
+
+    @Override
+    public FileChannel open() throws IOException {
+      return LineSink.open(path);
+    }
+
+    @Override
+    public boolean endsMidLine() {
+      try (FileChannel file =
+          FileChannel.open(path, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+        long size = file.size();
+        ByteBuffer last = ByteBuffer.allocate(1);
+        return size > 0 && file.read(last, size - 1) == 1 && last.get(0) != '\n';
+      } catch (IOException writeOnly) {
+        return false;
+      }
+    }
   }
 
   private final @Nullable Outlet outlet;
@@ -84,9 +109,11 @@ public final class LineSink implements AutoCloseable {
    */
   public static LineSink append(String name, Path path, Consumer<String> notices)
       throws IOException {
-    LineSink sink = new LineSink(name, () -> open(path), true, notices);
+    Outlet file = new FileOutlet(path);
+    LineSink sink = new LineSink(name, file, true, notices);
     try {
-      sink.channel = open(path);
+      sink.channel = file.open();
+      sink.torn = file.endsMidLine();
     } catch (IOException refused) {
       throw new IOException("cannot append to " + path + ": " + why(refused));
     }
@@ -106,7 +133,7 @@ public final class LineSink implements AutoCloseable {
     if (folder == null || !Files.notExists(folder)) {
       return append(name, path, notices);
     }
-    LineSink sink = new LineSink(name, () -> open(path), true, notices);
+    LineSink sink = new LineSink(name, new FileOutlet(path), true, notices);
     sink.failed(new NoSuchFileException(path.toString(), null, folder + " does not exist"));
     return sink;
   }
@@ -236,6 +263,7 @@ public final class LineSink implements AutoCloseable {
     }
     try {
       channel = outlet.open();
+      torn |= outlet.endsMidLine();
     } catch (IOException refused) {
       failed(refused);
     }

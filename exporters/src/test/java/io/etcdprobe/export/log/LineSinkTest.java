@@ -40,6 +40,23 @@ class LineSinkTest {
     assertThat(said).isEmpty();
   }
 
+  @Test
+  void startsANewLineAfterALineThatAnotherProcessLeftUnfinished() throws Exception {
+    Path file = Files.writeString(scratch.resolve("record"), "whole\nto");
+    try (LineSink sink = LineSink.append("record", file, said::add)) {
+      sink.offer("one");
+      until(() -> Files.readString(file).endsWith("one\n"));
+      assertThat(file).content().isEqualTo("whole\nto\none\n");
+
+      Files.delete(file);
+      Files.writeString(file, "rest");
+      sink.reopen();
+      sink.offer("two");
+      until(() -> Files.readString(file).endsWith("two\n"));
+      assertThat(file).content().isEqualTo("rest\ntwo\n");
+    }
+  }
+
   /** On a volume that is mounted later. */
   @Test
   void shouldWriteAsSoonAsTheDirectoryIsThere() throws Exception {
