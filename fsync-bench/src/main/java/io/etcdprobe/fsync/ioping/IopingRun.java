@@ -163,7 +163,7 @@ public final class IopingRun implements AutoCloseable {
       throw noSuch(options.path(), failed.number());
     }
     if (status.type() == FileStatus.Type.FILE) {
-      MemberProtection.checkFile(options, path);
+      MemberProtection.checkFile(options, path, status);
     }
   }
 

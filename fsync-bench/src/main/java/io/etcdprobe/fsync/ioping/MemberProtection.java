@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.ioping;
 
+import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
@@ -21,13 +22,19 @@ final class MemberProtection {
 
   /**
    * @param file an existing file that would be overwritten
-   * @throws IopingException if it is one of a member's own
+   * @throws IopingException if it belongs to a member, or has other names that may belong to one
    */
-  static void checkFile(IopingOptions options, Path file) throws IopingException {
+  static void checkFile(IopingOptions options, Path file, FileStatus status)
+      throws IopingException {
     try (PosixDirectory directory = PosixDirectory.open(file.toRealPath().resolveSibling("."))) {
       checkOwner(options, directory);
     } catch (IOException unreadable) {
       // Opening the file reports the error.
+    }
+    if (status.links() > 1 && !options.write().force()) {
+      throw refused(
+          "\"%s\" has %d hard links, so it may be a file of an etcd member; use another file"
+              .formatted(options.path(), status.links()));
     }
   }
 

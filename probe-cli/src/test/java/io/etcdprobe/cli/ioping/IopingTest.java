@@ -285,6 +285,21 @@ class IopingTest {
   }
 
   @Test
+  void refusesToOverwriteAHardLinkToTheDatabase() throws Exception {
+    Path snap = Files.createDirectories(directory.resolve("member/snap"));
+    Path database = Files.writeString(snap.resolve("db"), "precious".repeat(1000));
+    String link = Files.createLink(directory.resolve("backup"), database).toString();
+
+    IopingPair.Said said = IopingPair.ours(List.of("-WWW", "-c", "1", "-s", "1k", link));
+
+    assertThat(said.status()).isEqualTo(2);
+    assertThat(said.err()).contains("has 2 hard links", "--force");
+    assertThat(database).hasContent("precious".repeat(1000));
+    assertThat(IopingPair.ours(List.of("--force", "-WWW", "-c", "1", "-s", "1k", link)).status())
+        .isZero();
+  }
+
+  @Test
   void shouldNotWriteToADeviceThatIsInUse() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 16 << 20)) {
       assumeTrue(disk != null, "needs root and a loop device");
