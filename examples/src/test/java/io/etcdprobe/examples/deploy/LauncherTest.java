@@ -86,6 +86,15 @@ class LauncherTest {
   }
 
   @Test
+  void ignoresSighupUntilTheSidecarHandlesIt() throws Exception {
+    Path java = own("runtime/bin/java");
+    String script = "#!/bin/sh\n[ $1 = -fullversion ] || kill -HUP $$\necho survived\nexit\n";
+    Files.writeString(java, script + "#".repeat((int) Files.size(java) - script.length()));
+
+    assertThat(run(Map.of(), launcher(), "sidecar").out).contains("survived");
+  }
+
+  @Test
   void shouldGiveTheMemoryForManyClustersToAProcessWithModulesAlone() throws Exception {
     Path java = own("runtime/bin/java");
     String echo = "#!/bin/sh\necho \"$@\"\nexit\n";

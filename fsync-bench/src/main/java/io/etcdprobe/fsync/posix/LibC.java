@@ -58,6 +58,7 @@ final class LibC {
   static final Function IOCTL = new Function("ioctl");
   static final Function GETPAGESIZE = new Function("getpagesize");
   static final Function FCNTL = new Function("fcntl");
+  static final Function SIGNAL = new Function("signal");
 
   /** In glibc from 2.28 on. */
   static final Function STATX = new Function("statx", 332, 291);
@@ -113,6 +114,11 @@ final class LibC {
       this.name = name;
       this.entry = found.orElseGet(() -> LINKER.defaultLookup().findOrThrow("syscall"));
       this.systemCall = found.isPresent() ? -1 : OpenFlag.ARM ? arm : x86;
+    }
+
+    /** Returns the address of its code. */
+    long address() {
+      return entry.address();
     }
 
     /** Calls it. If it fails, {@link LibC#errno} of the state is the error number. */

@@ -12,7 +12,18 @@ public final class Posix {
 
   private static final int PROCESS_CPU_TIME = 2;
 
+  private static final int SIGHUP = 1;
+
   private Posix() {}
+
+  /**
+   * Gives SIGHUP a handler that does nothing. The JVM refuses to handle a signal that is ignored,
+   * and the default action would end the process until the JVM has installed its handler.
+   */
+  public static void catchHangup() {
+    // getpagesize(2) takes no argument and has no effect.
+    LibC.SIGNAL.call(LibC.newState(), SIGHUP, LibC.GETPAGESIZE.address());
+  }
 
   /** Time that all threads of this process have spent on processors so far, nanoseconds. */
   public static long processorNanos() {

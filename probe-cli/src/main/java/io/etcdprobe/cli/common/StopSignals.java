@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.common;
 
+import io.etcdprobe.fsync.posix.Posix;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -51,6 +52,12 @@ public final class StopSignals {
    * Keeps SIGHUP from ending a service that is still starting. {@link #handleService} then reloads.
    */
   public static void handleStart() {
+    try {
+      // The launcher ignores SIGHUP. No reload is lost, as the configuration has not been read yet.
+      Posix.catchHangup();
+    } catch (LinkageError noNativeAccess) {
+      // The command reports this at its first system call.
+    }
     listen("HUP", () -> EARLY.set(true));
   }
 

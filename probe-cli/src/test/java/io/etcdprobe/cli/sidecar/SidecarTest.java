@@ -50,6 +50,22 @@ class SidecarTest {
     disk = Files.createDirectory(scratch.resolve("disk"));
   }
 
+  /** The launcher starts it that way. */
+  @Test
+  void reloadsAlthoughItWasStartedWithSighupIgnored() throws Exception {
+    Path file = Files.writeString(scratch.resolve("probe.yaml"), "listen: 127.0.0.1:0\n");
+    List<String> ignoring = List.of("sh", "-c", "trap '' HUP; exec \"$@\"", "sh");
+    ProbeProcess sidecar =
+        ProbeProcess.start(scratch, ignoring, "sidecar", NOBODY, "--config=" + file);
+    sidecar.until("it listens", () -> sidecar.said().contains("listening on "));
+
+    sidecar.signal("HUP");
+
+    sidecar.until("it reloads", () -> sidecar.said().contains("configuration read again"));
+    sidecar.signal("TERM");
+    assertThat(sidecar.await().status()).isZero();
+  }
+
   @Test
   void shouldPrintItsConfigurationAndTellEachFaultInALine() throws Exception {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "probe-dir: /x\nintervall: 1s\n");
