@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.facts;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,15 @@ public final class SmallFile {
     try {
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
       return text.isEmpty() ? null : text;
+    } catch (IOException missing) {
+      return null;
+    }
+  }
+
+  /** Returns the first bytes of a file as text, or null if the file cannot be read. */
+  public static @Nullable String head(Path file, int bytes) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
     } catch (IOException missing) {
       return null;
     }

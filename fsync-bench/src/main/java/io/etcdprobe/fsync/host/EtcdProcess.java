@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.fsync.facts.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,17 @@ public final class EtcdProcess {
   /** Longer than any command line, environment or configuration of etcd. */
   private static final int LONGEST_BYTES = 256 << 10;
 
+  /** Limits the memory for the command lines of all processes: any user can call one etcd. */
+  private static final int KEPT_BYTES = 2 << 20;
+
+  /** The memory of a string apart from its characters. */
+  private static final int STRING_BYTES = 48;
+
+  /** More than etcd has options and values. */
+  private static final int MOST_WORDS = 1000;
+
+  private static final int PATH_BYTES = 4096;
+
   /** The database within the data directory (server/storage/backend.go). */
   private static final String DATABASE = "/member/snap/db";
 
@@ -37,18 +49,21 @@ public final class EtcdProcess {
     this.commandLine = commandLine;
   }
 
-  /** All visible ones. */
+  /** Returns the visible ones, up to a limit of memory that hundreds of members stay below. */
   public static List<EtcdProcess> all() {
     return all(Path.of("/proc"));
   }
 
   static List<EtcdProcess> all(Path proc) {
     List<EtcdProcess> found = new ArrayList<>();
+    long room = KEPT_BYTES;
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
-        List<String> line = strings(process.resolve("cmdline"));
-        String program = line == null ? "" : line.getFirst().replaceFirst(".*/", "");
-        if (line != null && (program.equals("etcd") || program.startsWith("k3s"))) {
+        List<String> line = isEtcd(process) ? commandLine(process) : null;
+        long bytes =
+            line == null ? 0 : line.stream().mapToLong(word -> word.length() + STRING_BYTES).sum();
+        if (line != null && bytes <= room) {
+          room -= bytes;
           found.add(new EtcdProcess(process, line));
         }
       }
@@ -58,6 +73,16 @@ public final class EtcdProcess {
     return found;
   }
 
+  private static boolean isEtcd(Path process) {
+    String head = SmallFile.head(process.resolve("cmdline"), PATH_BYTES);
+    String program = head == null ? "" : fileName(head.split("\0", 2)[0]);
+    return program.equals("etcd") || program.startsWith("k3s");
+  }
+
+  private static String fileName(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
   /** The program and its arguments; k3s hides them. */
   public List<String> commandLine() {
     return commandLine;
@@ -65,17 +90,20 @@ public final class EtcdProcess {
 
   /** Whether it has not ended since it was found. */
   public boolean isRunning() {
-    return commandLine.equals(strings(folder.resolve("cmdline")));
+    return commandLine.equals(commandLine(folder));
   }
 
   /** The ETCD_ environment variables at its start; null without permission. */
   public @Nullable Map<String, String> environment() {
-    List<String> strings = strings(folder.resolve("environ"));
-    if (strings == null) {
+    String text = contents(folder.resolve("environ"));
+    if (text == null) {
       return null;
     }
     Map<String, String> variables = new HashMap<>();
-    for (String variable : strings) {
+    for (int from = 0, to; from < text.length(); from = to + 1) {
+      to = text.indexOf('\0', from);
+      to = to < 0 ? text.length() : to;
+      String variable = text.substring(from, to);
       int equals = variable.indexOf('=');
       if (equals > 0 && variable.startsWith("ETCD_")) {
         variables.putIfAbsent(variable.substring(0, equals), variable.substring(equals + 1));
@@ -89,7 +117,7 @@ public final class EtcdProcess {
    * ToConfigFile). Null without such a member or without permission.
    */
   public @Nullable String embeddedConfigFile() {
-    boolean embeds = commandLine.getFirst().replaceFirst(".*/", "").startsWith("k3s");
+    boolean embeds = fileName(commandLine.getFirst()).startsWith("k3s");
     String directory = embeds ? dataDirectory() : null;
     return directory == null ? null : directory + "/config";
   }
@@ -136,8 +164,7 @@ public final class EtcdProcess {
           path.isAbsolute()
               ? folder.resolve("root").resolve(path.toString().substring(1))
               : folder.resolve("cwd").resolve(path);
-      byte[] bytes = Files.isRegularFile(resolved) ? bytes(resolved) : null;
-      return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+      return Files.isRegularFile(resolved) ? contents(resolved) : null;
     } catch (InvalidPathException impossible) {
       return null;
     }
@@ -157,18 +184,17 @@ public final class EtcdProcess {
     }
   }
 
-  private static @Nullable List<String> strings(Path file) {
-    byte[] bytes = bytes(file);
-    return bytes == null
-        ? null
-        : List.of(new String(bytes, StandardCharsets.UTF_8).split("\0", -1));
+  /** Returns the words of a command line. The last one holds all that exceed the limit. */
+  private static @Nullable List<String> commandLine(Path process) {
+    String text = contents(process.resolve("cmdline"));
+    return text == null ? null : List.of(text.split("\0", MOST_WORDS));
   }
 
   /** A file's contents; null if it cannot be read or is too long. */
-  private static byte @Nullable [] bytes(Path file) {
+  private static @Nullable String contents(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(LONGEST_BYTES + 1);
-      return bytes.length > LONGEST_BYTES ? null : bytes;
+      return bytes.length > LONGEST_BYTES ? null : new String(bytes, StandardCharsets.UTF_8);
     } catch (IOException endedOrForbidden) {
       return null;
     }

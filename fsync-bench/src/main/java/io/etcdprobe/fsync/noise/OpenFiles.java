@@ -4,6 +4,8 @@ import io.etcdprobe.fsync.facts.Disks;
 import io.etcdprobe.fsync.facts.Mount;
 import io.etcdprobe.fsync.facts.SmallFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -12,17 +14,42 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a process's open files, and whether they are on the measured disk. Reads only /proc, never
  * the file systems themselves, as one may hang.
+ *
+ * <p>Any user can open any number of files, so time and memory are limited for each process and for
+ * each reading. Ask for the most important processes first.
  */
 public final class OpenFiles {
 
   /** More file systems than a machine has at a time; containers bring new ones. */
   private static final int MOST_MOUNTS = 1000;
+
+  /** Limits the files that one reading returns. Callers keep about 100 bytes of each. */
+  public static final int FILES_PER_READING = 8192;
+
+  private static final int FILES_PER_PROCESS = 2048;
+
+  /** These include sockets and pipes, which cost one system call each and no memory. */
+  private static final int DESCRIPTORS_PER_PROCESS = 16_384;
+
+  private static final int DESCRIPTORS_PER_READING = 32_768;
+
+  /** Enough for the host's mounts on a node with several hundred containers. */
+  private static final int MOUNT_BYTES_PER_PROCESS = 1 << 20;
+
+  private static final int MOUNT_BYTES_PER_READING = 16 << 20;
+
+  /** Position, flags and mount come first in fdinfo. A list of locks may follow. */
+  private static final int INFO_BYTES = 128;
+
+  /** Limits the text in the cache of mounts, in characters. */
+  private static final int KNOWN_CHARS = 512 << 10;
 
   /** The last descriptor of the standard streams. These may be logs without writes. */
   private static final int STANDARD = 2;
@@ -100,6 +127,11 @@ public final class OpenFiles {
   private final Disks disks;
   private final Set<String> measured;
   private final Map<Mount, Set<String>> known = new HashMap<>();
+  private int knownChars;
+  private int filesLeft = FILES_PER_READING;
+  private int descriptorsLeft = DESCRIPTORS_PER_READING;
+  private int mountBytesLeft = MOUNT_BYTES_PER_READING;
+  private boolean skipped;
 
   /**
    * @param measured the disks under the measured directory
@@ -110,35 +142,55 @@ public final class OpenFiles {
     this.measured = measured;
   }
 
-  /** To be called before each reading of the processes, as mounts come and go. */
+  /** Starts a reading of the processes. Renews the limits and forgets the mounts. */
   public void refresh() {
     disks.refresh();
-    if (known.size() > MOST_MOUNTS) {
-      known.clear();
-    }
+    filesLeft = FILES_PER_READING;
+    descriptorsLeft = DESCRIPTORS_PER_READING;
+    mountBytesLeft = MOUNT_BYTES_PER_READING;
+    skipped = false;
+  }
+
+  /** Returns whether this reading has skipped a process because of a limit. */
+  public boolean skipped() {
+    return skipped;
   }
 
   /**
-   * The files by their descriptors. Files without storage, such as pipes, are left out.
+   * Returns the files by their descriptors, or null if a limit was reached. Files without storage,
+   * such as pipes, are left out.
    *
    * @param access only files that are open for this
    */
-  public Map<Integer, OpenFile> of(int pid, Access access) {
+  public @Nullable Map<Integer, OpenFile> of(int pid, Access access) {
     Path process = proc.resolve(Integer.toString(pid));
     Map<Integer, OpenFile> files = new HashMap<>();
-    String mounts = SmallFile.text(process.resolve("mountinfo"));
+    String mounts = filesLeft > 0 && descriptorsLeft > 0 ? mounts(process) : null;
+    if (mounts == null) {
+      skipped = true;
+      return null;
+    }
+    Map<Long, Optional<Mount>> parsed = new HashMap<>();
+    int listed = 0;
     try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(process.resolve("fdinfo"))) {
       for (Path descriptor : descriptors) {
+        if (++listed > DESCRIPTORS_PER_PROCESS || --descriptorsLeft < 0) {
+          skipped = true;
+          return null;
+        }
         String name = String.valueOf(descriptor.getFileName());
-        String info = SmallFile.text(descriptor);
+        String link = link(process.resolve("fd").resolve(name));
+        // The fdinfo of epoll and inotify has a line for each watched file.
+        boolean anonymous = !link.isEmpty() && !link.startsWith("/");
+        String info = anonymous ? null : SmallFile.head(descriptor, INFO_BYTES);
         long flags = info == null ? 0 : field(info, "flags:", 8);
         if (info == null || (flags & ACCESS) == access.excluding) {
           continue;
         }
-        Set<String> on =
-            disksOf(
-                mounts == null ? null : mount(mounts, field(info, "mnt_id:", 10)),
-                link(process.resolve("fd").resolve(name)));
+        Optional<Mount> mount =
+            parsed.computeIfAbsent(
+                field(info, "mnt_id:", 10), id -> Optional.ofNullable(mount(mounts, id)));
+        Set<String> on = disksOf(mount.orElse(null), link);
         if (on != null) {
           files.put(
               Integer.valueOf(name),
@@ -147,11 +199,36 @@ public final class OpenFiles {
                   field(info, "pos:", 10),
                   (flags & APPEND) != 0));
         }
+        if (files.size() > Math.min(FILES_PER_PROCESS, filesLeft)) {
+          skipped = true;
+          return null;
+        }
       }
     } catch (IOException | DirectoryIteratorException | NumberFormatException ended) {
       return Map.of();
     }
+    filesLeft -= files.size();
     return files;
+  }
+
+  /** Returns a process's mountinfo: empty if it is unreadable, null if it exceeds a limit. */
+  private @Nullable String mounts(Path process) {
+    if (mountBytesLeft <= 0) {
+      skipped = true;
+      return null;
+    }
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(process.resolve("mountinfo"))) {
+      bytes = in.readNBytes(MOUNT_BYTES_PER_PROCESS + 1);
+    } catch (IOException endedOrForbidden) {
+      return "";
+    }
+    mountBytesLeft -= bytes.length;
+    if (bytes.length > MOUNT_BYTES_PER_PROCESS) {
+      skipped = true;
+      return null;
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   /**
@@ -159,7 +236,7 @@ public final class OpenFiles {
    * certain where its bytes went, even if its files are open only for a moment.
    */
   public boolean reachesNoOther(int pid) {
-    String mounts = SmallFile.text(proc.resolve(Integer.toString(pid)).resolve("mountinfo"));
+    String mounts = mounts(proc.resolve(Integer.toString(pid)));
     boolean here = false;
     for (String line : mounts == null ? new String[0] : mounts.split("\n", -1)) {
       Mount mount = Mount.parse(line).orElse(null);
@@ -231,9 +308,15 @@ public final class OpenFiles {
   private Set<String> disksOf(Mount mount) {
     // One file system may be mounted in each container. Only an overlay's disk is in its options.
     List<String> options = mount.type().equals("overlay") ? mount.options() : List.of();
-    return known.computeIfAbsent(
-        new Mount(mount.deviceNumber(), ANYWHERE, mount.type(), mount.source(), options),
-        disks::under);
+    Mount key = new Mount(mount.deviceNumber(), ANYWHERE, mount.type(), mount.source(), options);
+    if (!known.containsKey(key)) {
+      if (known.size() >= MOST_MOUNTS || knownChars > KNOWN_CHARS) {
+        known.clear();
+        knownChars = 0;
+      }
+      knownChars += key.source().length() + options.stream().mapToInt(String::length).sum();
+    }
+    return known.computeIfAbsent(key, disks::under);
   }
 
   private static boolean isStorage(Mount mount) {

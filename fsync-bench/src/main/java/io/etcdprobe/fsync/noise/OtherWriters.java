@@ -10,6 +10,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,12 @@ import org.jspecify.annotations.Nullable;
 final class OtherWriters {
 
   private static final int NAMED = 5;
+
+  /** Limits the writers that a run remembers. The smallest one makes room for a new one. */
+  private static final int MOST_WRITERS = 1000;
+
+  /** Limits the threads that are read of one process. The writes of the others are not counted. */
+  private static final int MOST_THREADS = 4096;
 
   /** A time in which a process wrote to the disk, nanoTime ticks. */
   record Span(long fromNanos, long toNanos) {}
@@ -108,8 +115,25 @@ final class OtherWriters {
       now.putAll(living);
     }
     living = now;
+    forgetFiles();
     hasRead = true;
     readAt = nanoTime;
+  }
+
+  /** Drops the files of processes that have exited, and those beyond the limit of one reading. */
+  private void forgetFiles() {
+    for (Writer writer : wrote) {
+      writer.files = writer.equals(living.get(writer.pid)) ? writer.files : null;
+    }
+    int kept = 0;
+    for (Writer writer : living.values()) {
+      int size = writer.files == null ? 0 : writer.files.size();
+      if (kept + size > OpenFiles.FILES_PER_READING) {
+        writer.files = null;
+      } else {
+        kept += size;
+      }
+    }
   }
 
   private Writer read(Path process, int pid, long total, OpenFiles open, long nanoTime) {
@@ -123,7 +147,7 @@ final class OtherWriters {
     writer.total = total;
     if (bytes > 0) {
       Map<Integer, OpenFile> files = open.of(pid, Access.WRITE);
-      long here = OpenFiles.here(bytes, files, writer.files);
+      long here = files == null ? 0 : OpenFiles.here(bytes, files, writer.files);
       writer.files = files;
       String command = here == 0 ? null : SmallFile.text(process.resolve("comm"));
       if (command != null) {
@@ -135,6 +159,12 @@ final class OtherWriters {
 
   private void note(Writer writer, String command, long bytes, long nanoTime) {
     if (writer.bytes == 0) {
+      if (wrote.size() >= MOST_WRITERS) {
+        Writer smallest = Collections.min(wrote, Comparator.comparingLong(each -> each.bytes));
+        wrote.remove(smallest);
+        smallest.bytes = 0;
+        smallest.times.clear();
+      }
       wrote.add(writer);
     }
     writer.command = command;
@@ -170,8 +200,12 @@ final class OtherWriters {
 
   private static long ofThreads(Path process) {
     long sum = 0;
+    int read = 0;
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
       for (Path thread : threads) {
+        if (++read > MOST_THREADS) {
+          break;
+        }
         sum += Math.max(0, writtenBytes(thread));
       }
     } catch (IOException | DirectoryIteratorException ended) {

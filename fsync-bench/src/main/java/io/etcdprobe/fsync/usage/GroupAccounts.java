@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupAccounts {
 
-  /** More groups are not read. */
-  private static final int MOST = 2000;
+  /** Limits the cgroups of each hierarchy. The use of a cgroup that is left out is its parent's. */
+  static final int MOST = 2000;
+
+  /** Limits the length of a path. A container in a nested Kubernetes has about 350 characters. */
+  static final int LONGEST_PATH = 512;
 
   private static final int DEEPEST = 12;
 
@@ -53,13 +58,15 @@ final class GroupAccounts {
   }
 
   /** Its groups, and how many links the folder had when they were listed. */
-  private record Children(int links, List<Path> names) {}
+  private record Children(int links, List<String> names) {}
+
+  /** The totals of a hierarchy's cgroups by path, and whether cgroups were left out. */
+  private record Tree(Map<String, Amounts> totals, boolean truncated) {}
 
   private final Path root;
   private final KernelFile file = new KernelFile();
-  private final Map<Path, Children> listed = new HashMap<>();
-  private Map<String, Amounts> known = new HashMap<>();
-  private Map<String, Amounts> totals = new HashMap<>();
+  private Map<Path, Children> listed = new HashMap<>();
+  private Map<Source, Tree> known = Map.of();
   private boolean hasRead;
   private long readAt;
   private boolean seesDisk;
@@ -76,6 +83,11 @@ final class GroupAccounts {
     return seesDisk;
   }
 
+  /** Returns whether the last reading left out cgroups because of a limit. */
+  boolean skipped() {
+    return known.values().stream().anyMatch(Tree::truncated);
+  }
+
   /**
    * Reads all groups.
    *
@@ -83,12 +95,14 @@ final class GroupAccounts {
    * @return what was used since the last reading; nothing in the first one
    */
   List<Usage> read(long nanoTime, Set<String> disks) {
-    totals = new HashMap<>();
+    Map<Source, Tree> trees = new EnumMap<>(Source.class);
+    Map<Path, Children> listedBefore = listed;
+    listed = new HashMap<>();
     seesDisk = false;
     for (Source source : Source.values()) {
       Path top = root.resolve(source.folder);
       if (isOfMachine(top, source)) {
-        walk(top, "", source, disks, 0);
+        trees.put(source, walk(top, source, disks, listedBefore));
         if (source == Source.BLOCK && file.read(top, source.file)) {
           // Newer kernels count only for disks that have had a limit.
           seesDisk &= block(file.text(), disks, "Write") > 0;
@@ -97,24 +111,29 @@ final class GroupAccounts {
     }
     List<Usage> users = new ArrayList<>();
     if (hasRead) {
-      Map<String, Amounts> own = new HashMap<>(2 * totals.size());
-      totals.forEach(
-          (group, total) -> {
-            Amounts used = total.since(known.getOrDefault(group, Amounts.NONE));
-            own.merge(group, used, Amounts::plus);
-            String parent = group.substring(0, group.lastIndexOf('/'));
-            own.merge(parent, used.negated(), Amounts::plus);
-          });
+      Map<String, Amounts> own = new HashMap<>();
+      trees.forEach((source, tree) -> addOwnUse(tree, known.get(source), own));
       own.remove("");
       own.forEach((group, used) -> users.add(new Usage(new Account("", group), 0, readAt, used)));
     }
-    known = totals;
-    if (listed.size() > Source.values().length * MOST) {
-      listed.clear();
-    }
+    known = trees;
     hasRead = true;
     readAt = nanoTime;
     return users;
+  }
+
+  private static void addOwnUse(Tree now, @Nullable Tree before, Map<String, Amounts> own) {
+    now.totals.forEach(
+        (group, total) -> {
+          Amounts earlier = before == null ? null : before.totals.get(group);
+          if (earlier == null && before != null && before.truncated) {
+            // It may have been left out before, so its total is not known to be recent use.
+            return;
+          }
+          Amounts used = total.since(earlier == null ? Amounts.NONE : earlier);
+          own.merge(group, used, Amounts::plus);
+          own.merge(group.substring(0, group.lastIndexOf('/')), used.negated(), Amounts::plus);
+        });
   }
 
   /** Whether this is the root of all groups, and not that of a container. */
@@ -126,45 +145,84 @@ final class GroupAccounts {
     };
   }
 
-  private void walk(Path folder, String group, Source source, Set<String> disks, int depth) {
-    List<Path> inside = depth > DEEPEST ? List.of() : groupsIn(folder);
-    if (!group.isEmpty()) {
-      Amounts amounts = amounts(folder, source, disks);
-      if (amounts != null) {
-        totals.merge(group, amounts, Amounts::plus);
+  /** Reads a hierarchy level by level, so that one crowded slice cannot hide the others. */
+  private Tree walk(Path top, Source source, Set<String> disks, Map<Path, Children> listedBefore) {
+    Map<String, Amounts> totals = new HashMap<>();
+    boolean truncated = false;
+    int room = MOST;
+    List<String> level = List.of("");
+    for (int depth = 0; !level.isEmpty(); depth++) {
+      List<String> next = new ArrayList<>();
+      for (String group : level) {
+        Path directory = resolve(top, group);
+        if (directory == null) {
+          continue;
+        }
+        Amounts amounts = group.isEmpty() ? null : amounts(directory, source, disks);
+        if (amounts != null) {
+          totals.put(group, amounts);
+        }
+        // One more than fits shows that some are left out.
+        for (String name : groupsIn(directory, room + 1, listedBefore)) {
+          if (room == 0 || depth > DEEPEST) {
+            truncated = true;
+            break;
+          }
+          room--;
+          if (group.length() + name.length() < LONGEST_PATH) {
+            next.add(group + "/" + name);
+          } else {
+            truncated = true;
+          }
+        }
       }
+      level = next;
     }
-    for (Path name : inside) {
-      if (totals.size() < MOST) {
-        walk(folder.resolve(name), group + "/" + name, source, disks, depth + 1);
-      }
+    return new Tree(totals, truncated);
+  }
+
+  /** Returns null for a name that this locale cannot encode. */
+  private static @Nullable Path resolve(Path top, String group) {
+    try {
+      return Path.of(top + group);
+    } catch (InvalidPathException unmappable) {
+      return null;
     }
   }
 
-  /** A folder has a link from each folder inside, so it is listed again only if that changed. */
-  private List<Path> groupsIn(Path folder) {
+  /** A directory has a link from each one inside, so it is listed again only if that changed. */
+  private List<String> groupsIn(Path directory, int most, Map<Path, Children> listedBefore) {
     try {
-      int links = (int) Files.getAttribute(folder, "unix:nlink");
-      Children before = listed.get(folder);
-      if (before != null && before.links == links && links > 1) {
-        return before.names;
+      int links = (int) Files.getAttribute(directory, "unix:nlink");
+      if (links == 2) {
+        return List.of();
       }
-      List<Path> names = links == 2 ? List.of() : list(folder);
-      listed.put(folder, new Children(links, names));
-      return names;
+      Children children = listedBefore.get(directory);
+      if (children == null
+          || children.links != links
+          || links < 2
+          || children.names.size() >= most) {
+        children = new Children(links, list(directory, most));
+      }
+      if (children.names.size() < most) {
+        listed.put(directory, children);
+      }
+      return children.names;
     } catch (IOException | DirectoryIteratorException gone) {
-      listed.remove(folder);
       return List.of();
     }
   }
 
-  private static List<Path> list(Path folder) throws IOException {
-    List<Path> names = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+  private static List<String> list(Path directory, int most) throws IOException {
+    List<String> names = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path each : files) {
-        Path name = folder.relativize(each);
-        if (!FILE.matcher(name.toString()).matches() && Files.isDirectory(each)) {
+        String name = String.valueOf(each.getFileName());
+        if (!FILE.matcher(name).matches() && Files.isDirectory(each)) {
           names.add(name);
+          if (names.size() == most) {
+            break;
+          }
         }
       }
     }

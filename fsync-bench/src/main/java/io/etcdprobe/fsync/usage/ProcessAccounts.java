@@ -7,8 +7,13 @@ import io.etcdprobe.core.usage.Usage;
 import io.etcdprobe.fsync.noise.OpenFiles;
 import io.etcdprobe.fsync.noise.OpenFiles.Access;
 import io.etcdprobe.fsync.noise.OpenFiles.OpenFile;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads what the processes of this machine use (proc_pid_stat(5), proc_pid_io(5)). The kernel adds
  * the use of an ended child to its parent. What was seen of the child before is taken off again.
+ *
+ * <p>Memory and time are limited however many processes there are; see {@link #skipped}.
  */
 final class ProcessAccounts {
 
@@ -45,13 +52,30 @@ final class ProcessAccounts {
   /** Generations between a process and an ancestor that lives. */
   private static final int DEEPEST = 20;
 
+  /**
+   * Limits the processes of one reading, in the order of their PIDs. Each takes about 400 bytes.
+   */
+  static final int MOST_PROCESSES = 10_000;
+
+  /** Limits the processes whose files and cgroup are read. Those with the most I/O come first. */
+  private static final int MOST_EXAMINED = 500;
+
+  /** Limits the cgroup paths that are kept of all processes together, in characters. */
+  private static final int MOST_GROUP_CHARS = 1 << 20;
+
   private static final class Seen {
+    private final int pid;
     private final long start;
+    private boolean isNew = true;
     private String name = "";
     private long parent;
     private boolean ofKernel;
     private boolean refusesIo;
     private Amounts total = Amounts.NONE;
+
+    /** What it used since the last reading. */
+    private Amounts grown = Amounts.NONE;
+
     private String group = "";
 
     /** Its files at the last reading; null if it was not asked for them then. */
@@ -59,7 +83,8 @@ final class ProcessAccounts {
 
     private @Nullable Map<Integer, OpenFile> read;
 
-    private Seen(long start) {
+    private Seen(int pid, long start) {
+      this.pid = pid;
       this.start = start;
     }
   }
@@ -74,6 +99,10 @@ final class ProcessAccounts {
   private int readable;
   private int refused;
   private boolean seesOthers;
+  private boolean truncated;
+  private boolean skipped;
+  private int examined;
+  private int groupChars;
 
   ProcessAccounts(Path proc) {
     this.proc = proc;
@@ -87,6 +116,11 @@ final class ProcessAccounts {
   /** Whether it is visible what most others read and write. */
   boolean seesIo() {
     return readable > refused;
+  }
+
+  /** Returns whether the last reading left out processes or their files because of a limit. */
+  boolean skipped() {
+    return skipped;
   }
 
   /**
@@ -106,42 +140,72 @@ final class ProcessAccounts {
     // The kernel's thread 2 starts all its others. It is hidden where other users' processes are.
     seesOthers = file.read(proc.resolve("2"), "stat") && file.text().contains("(kthreadd)");
     long booted = nanoTime - uptimeNanos();
-    Map<Integer, Seen> before = living;
-    Map<Integer, Seen> now = new HashMap<>(2 * before.size());
-    Map<Integer, Amounts> grown = new HashMap<>();
-    String[] names = proc.toFile().list();
-    for (String name : names == null ? new String[0] : names) {
-      if (name.charAt(0) > '9' || name.charAt(0) < '0') {
-        continue;
-      }
-      int pid = Integer.parseInt(name);
-      Seen known = before.get(pid);
-      Seen process = process(proc.resolve(name), known);
-      if (process != null) {
-        Amounts total = total(proc.resolve(name), process);
-        grown.put(pid, known == process ? total.since(process.total) : total);
-        process.total = total;
-        now.put(pid, process);
+    Map<Integer, Seen> now = list(booted);
+    forgetChildren(living, now);
+    skipped = truncated;
+    examined = 0;
+    groupChars = 0;
+    List<Seen> active = new ArrayList<>();
+    for (Seen process : now.values()) {
+      groupChars += process.group.length();
+      if (process.grown.equals(Amounts.NONE)) {
+        process.written = null;
+        process.read = null;
+      } else {
+        active.add(process);
       }
     }
-    forgetChildren(before, now, grown);
+    active.sort(
+        Comparator.comparingLong((Seen each) -> each.grown.writtenBytes() + each.grown.readBytes())
+            .thenComparingLong(each -> each.grown.processorNanos())
+            .reversed());
     List<Usage> users = new ArrayList<>();
-    grown.forEach(
-        (pid, amounts) -> {
-          Seen process = now.get(pid);
-          if (process != null && amounts.equals(Amounts.NONE)) {
-            process.written = null;
-            process.read = null;
-          } else if (process != null) {
-            long start = booted + process.start * TICK_NANOS;
-            long from = hasRead ? Math.max(readAt, Math.min(start, nanoTime)) : start;
-            users.add(user(pid, process, from, nanoTime, amounts, open));
-          }
-        });
+    for (Seen process : active) {
+      long start = booted + process.start * TICK_NANOS;
+      long from = hasRead ? Math.max(readAt, Math.min(start, nanoTime)) : start;
+      users.add(user(process, from, nanoTime, open));
+    }
+    skipped |= open != null && open.skipped();
     living = now;
     readAt = nanoTime;
     hasRead = true;
     return users;
+  }
+
+  /**
+   * Reads the counters of all processes, up to the limit.
+   *
+   * @param booted when the machine started, monotonic nanoseconds
+   */
+  private Map<Integer, Seen> list(long booted) {
+    boolean wasTruncated = truncated;
+    truncated = false;
+    Map<Integer, Seen> now = new HashMap<>(2 * living.size());
+    try (DirectoryStream<Path> directories = Files.newDirectoryStream(proc)) {
+      for (Path directory : directories) {
+        String name = String.valueOf(directory.getFileName());
+        if (name.charAt(0) > '9' || name.charAt(0) < '0') {
+          continue;
+        }
+        if (now.size() >= MOST_PROCESSES) {
+          truncated = true;
+          break;
+        }
+        Seen process = process(Integer.parseInt(name), directory);
+        if (process != null) {
+          Amounts total = total(directory, process);
+          // The total of a process that was left out before is not recent use.
+          boolean wasLeftOut =
+              process.isNew && wasTruncated && booted + process.start * TICK_NANOS < readAt;
+          process.grown = wasLeftOut ? Amounts.NONE : total.since(process.total);
+          process.total = total;
+          now.put(process.pid, process);
+        }
+      }
+    } catch (IOException | DirectoryIteratorException unreadable) {
+      truncated = !now.isEmpty();
+    }
+    return now;
   }
 
   /** The first number of /proc/uptime has hundredths of a second. */
@@ -155,7 +219,7 @@ final class ProcessAccounts {
   }
 
   /** The process as it was known, or a new one; null if it has ended. */
-  private @Nullable Seen process(Path folder, @Nullable Seen known) {
+  private @Nullable Seen process(int pid, Path folder) {
     if (!file.read(folder, "stat")) {
       return null;
     }
@@ -166,7 +230,9 @@ final class ProcessAccounts {
       return null;
     }
     file.numbers(to + 1, stat);
-    Seen process = known != null && known.start == stat[START] ? known : new Seen(stat[START]);
+    Seen known = living.get(pid);
+    Seen process = known != null && known.start == stat[START] ? known : new Seen(pid, stat[START]);
+    process.isNew = !process.equals(known);
     process.name = file.text(from + 1, to);
     process.parent = stat[PARENT];
     process.ofKernel = (stat[FLAGS] & KERNEL_THREAD) != 0;
@@ -193,14 +259,15 @@ final class ProcessAccounts {
   }
 
   /** Takes off from parents what was already seen of children that have ended since. */
-  private static void forgetChildren(
-      Map<Integer, Seen> before, Map<Integer, Seen> now, Map<Integer, Amounts> grown) {
+  private static void forgetChildren(Map<Integer, Seen> before, Map<Integer, Seen> now) {
     before.forEach(
         (pid, process) -> {
           Seen same = now.get(pid);
           if (same == null || same.start != process.start) {
-            grown.computeIfPresent(
-                heir(process, before, now), (parent, amounts) -> less(amounts, process.total));
+            Seen heir = now.get(heir(process, before, now));
+            if (heir != null) {
+              heir.grown = less(heir.grown, process.total);
+            }
           }
         });
   }
@@ -225,30 +292,50 @@ final class ProcessAccounts {
         rest.writtenBytes(), rest.readBytes(), rest.processorNanos(), amounts.memoryBytes());
   }
 
-  private Usage user(
-      int pid, Seen process, long from, long nanoTime, Amounts grown, @Nullable OpenFiles open) {
+  private Usage user(Seen process, long from, long nanoTime, @Nullable OpenFiles open) {
+    Amounts grown = process.grown;
     double seconds = Math.max(0.1, (nanoTime - from) / 1e9);
+    boolean large = isLarge(grown, seconds);
+    boolean examine = large && ++examined <= MOST_EXAMINED;
+    skipped |= large && !examine;
     long written = grown.writtenBytes();
     long read = grown.readBytes();
-    boolean first = !hasRead;
+    boolean unlocated = false;
     // What was written long ago may have gone anywhere: it counts as usual.
-    if (!first) {
-      written = written(pid, process, written, written / seconds < FILES_FROM ? null : open);
+    if (hasRead) {
+      OpenFiles asked = examine && written / seconds >= FILES_FROM ? open : null;
+      written = written(process, written, asked);
+      unlocated = asked != null && (process.written == null || process.written.isEmpty());
       Map<Integer, OpenFile> files =
-          read / seconds < FILES_FROM || open == null ? null : open.of(pid, Access.READ);
+          !examine || read / seconds < FILES_FROM || open == null
+              ? null
+              : open.of(process.pid, Access.READ);
       read = here(read, files, before(process, process.read));
       process.read = files;
     }
-    // A process is moved to its group after it has begun.
-    String group = isLarge(grown, seconds) ? group(proc.resolve(Integer.toString(pid))) : "";
-    process.group = group.isEmpty() ? process.group : group;
-    boolean noFiles = process.written != null && process.written.isEmpty();
+    if (examine) {
+      // A process is moved to its group after it has begun.
+      updateGroup(process);
+    }
     return new Usage(
         new Account(process.name, process.group),
-        pid,
+        process.pid,
         from,
         new Amounts(written, read, grown.processorNanos(), grown.memoryBytes()),
-        noFiles ? grown.writtenBytes() - written : 0);
+        unlocated ? grown.writtenBytes() - written : 0);
+  }
+
+  private void updateGroup(Seen process) {
+    String group = group(proc.resolve(Integer.toString(process.pid)));
+    if (group.isEmpty() || group.equals(process.group)) {
+      return;
+    }
+    if (group.length() > GroupAccounts.LONGEST_PATH || groupChars > MOST_GROUP_CHARS) {
+      skipped = true;
+      return;
+    }
+    groupChars += group.length();
+    process.group = group;
   }
 
   /**
@@ -256,20 +343,23 @@ final class ProcessAccounts {
    *
    * @param open null if the process is not to be asked for its files
    */
-  private long written(int pid, Seen process, long bytes, @Nullable OpenFiles open) {
+  private long written(Seen process, long bytes, @Nullable OpenFiles open) {
     Map<Integer, OpenFile> before = before(process, process.written);
     // Positions of an earlier reading would count what was written since then.
     process.written = null;
     if (open == null) {
       return 0;
     }
-    Map<Integer, OpenFile> files = open.of(pid, Access.WRITE);
-    boolean certain = files.isEmpty() && open.reachesNoOther(pid);
-    for (int i = 1; i < LOOKS && files.isEmpty() && !certain; i++) {
-      files = open.of(pid, Access.WRITE);
+    Map<Integer, OpenFile> files = open.of(process.pid, Access.WRITE);
+    boolean certain = (files == null || files.isEmpty()) && open.reachesNoOther(process.pid);
+    for (int i = 1; i < LOOKS && files != null && files.isEmpty() && !certain; i++) {
+      files = open.of(process.pid, Access.WRITE);
     }
     process.written = files;
-    return certain ? bytes : OpenFiles.here(bytes, files, before);
+    if (certain) {
+      return bytes;
+    }
+    return files == null ? 0 : OpenFiles.here(bytes, files, before);
   }
 
   /** Files that are open for a moment only are not seen. */
@@ -282,9 +372,9 @@ final class ProcessAccounts {
   }
 
   /** Its files at the last reading: none if it has begun since; null if unknown. */
-  private @Nullable Map<Integer, OpenFile> before(
+  private static @Nullable Map<Integer, OpenFile> before(
       Seen process, @Nullable Map<Integer, OpenFile> files) {
-    return files == null && !living.containsValue(process) ? Map.of() : files;
+    return files == null && process.isNew ? Map.of() : files;
   }
 
   private static boolean isLarge(Amounts grown, double seconds) {

@@ -109,6 +109,9 @@ public final class UsageReader {
       ofProcesses.dirty(dirtyBytes());
       ofProcesses.add(nanoTime, used);
       ofGroups.add(nanoTime, groups.read(nanoTime, numbers));
+      if (processes.skipped() || groups.skipped()) {
+        ofProcesses.skipped(nanoTime);
+      }
       pace.read(nanoTime, cost.getAsLong() - begin);
       boolean all = processes.seesOthers() && (processes.seesIo() || groups.seesDisk());
       sight =

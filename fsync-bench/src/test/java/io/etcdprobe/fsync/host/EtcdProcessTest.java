@@ -48,6 +48,17 @@ class EtcdProcessTest {
   }
 
   @Test
+  void limitsTheMemoryForCommandLines() throws Exception {
+    for (int pid = 100; pid < 140; pid++) {
+      process(pid, "etcd\0" + "word\0".repeat(40_000));
+    }
+
+    assertThat(EtcdProcess.all(proc))
+        .hasSizeBetween(1, 10)
+        .allSatisfy(found -> assertThat(found.commandLine()).hasSizeLessThanOrEqualTo(1000));
+  }
+
+  @Test
   void shouldNotKnowAnEnvironmentThatItMayNotRead() throws Exception {
     process(50, "etcd\0");
 

@@ -95,6 +95,23 @@ class UsageReaderTest {
   }
 
   @Test
+  void saysThatAProcessWithTooManyFilesWasNotExamined() throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              machine.process(20, "backup", 1, seconds * BYTES, 0);
+              for (int file = 3; seconds == 1 && file < 2100; file++) {
+                machine.writes(20, file, "/var/backup", 0);
+              }
+            });
+
+    assertThat(found)
+        .startsWith("Meanwhile backup wrote")
+        .contains("(low confidence). Some processes or cgroups were not examined");
+  }
+
+  @Test
   void shouldNameAProcessWithItsUnit() throws IOException {
     String found =
         play(

@@ -135,6 +135,9 @@ public final class FindingUsers {
               before.discardedBytes(),
               before.attribution().state() == State.AS_BEFORE ? "" : sentence);
     }
+    if (histories.stream().anyMatch(history -> history.skippedSince(begin))) {
+      sentence = UsageText.skipped(sentence);
+    }
     return sentence.isEmpty()
         ? finding
         : finding.with(

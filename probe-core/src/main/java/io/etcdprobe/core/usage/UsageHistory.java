@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the machine's accounts used in the last quarter of an hour, and the totals of the disks and
@@ -50,6 +51,7 @@ public final class UsageHistory {
   private final Deque<Discard> discards = new ArrayDeque<>();
   private final Deque<Total> totals = new ArrayDeque<>();
   private final List<Interval> intervals = new ArrayList<>();
+  private @Nullable Long skippedNanos;
 
   /**
    * Takes the totals of the disks and the processors, about once a second.
@@ -191,6 +193,16 @@ public final class UsageHistory {
     }
     double usual = before * (nowNanos - from) / (from - first);
     return during >= Totals.MORE * usual + LEAST_DISCARDED ? during : 0;
+  }
+
+  /** Notes that the reading at this time left out processes or cgroups because of a limit. */
+  public synchronized void skipped(long nanos) {
+    skippedNanos = nanos;
+  }
+
+  /** Returns whether the latest reading, or any other since this time, left something out. */
+  synchronized boolean skippedSince(long nanos) {
+    return skippedNanos != null && (skippedNanos - nanos >= 0 || skippedNanos == readNanos());
   }
 
   /** When the accounts were read last; 0 if they never were. */

@@ -20,6 +20,10 @@ public final class UsageText {
   private static final String DISCARDED_END =
       ", more than before: look for fstrim or deleted files";
 
+  private static final String SKIPPED =
+      "Some processes or cgroups were not examined because the node has too many processes, open"
+          + " files or cgroups";
+
   /** How the sentences begin that name nobody. */
   private static final List<String> NOBODY =
       List.of(
@@ -84,13 +88,19 @@ public final class UsageText {
     return joined(DISCARDED + FigureText.bytes((double) bytes) + DISCARDED_END, next);
   }
 
+  /** Returns a sentence, which may be empty, followed by the note that a limit was reached. */
+  static String skipped(String sentence) {
+    return sentence.isEmpty() ? SKIPPED : joined(sentence, SKIPPED);
+  }
+
   private static String joined(String first, String next) {
     return next.isEmpty() ? first : first + ". " + next;
   }
 
   private static String users(Finding other, Instant began) {
     if (!other.contributors().isEmpty()) {
-      return more(other.contributors(), began);
+      String named = more(other.contributors(), began);
+      return other.text().contains(SKIPPED) ? skipped(named) : named;
     }
     int at =
         NOBODY.stream().mapToInt(begin -> other.text().lastIndexOf(". " + begin)).max().orElse(-1);
