@@ -76,6 +76,10 @@ final class ProcessAccounts {
     /** What it used since the last reading. */
     private Amounts grown = Amounts.NONE;
 
+    /** The most that its write calls can send to disks, in total and since the last reading. */
+    private long byCalls;
+
+    private long grownByCalls;
     private String group = "";
 
     /** Its files at the last reading; null if it was not asked for them then. */
@@ -251,11 +255,27 @@ final class ProcessAccounts {
     process.refusesIo = !io;
     readable += io ? 1 : 0;
     refused += io || process.ofKernel ? 0 : 1;
+    if (io) {
+      countCalls(process);
+    }
     return new Amounts(
         io ? Math.max(0, file.after("write_bytes:")) : 0,
         io ? Math.max(0, file.after("read_bytes:")) : 0,
         processor,
         resident);
+  }
+
+  /** Takes the write calls from the file io. Each call can touch two more pages than it fills. */
+  private void countCalls(Seen process) {
+    long bytes = file.after("wchar:");
+    long calls = file.after("syscw:");
+    if (bytes < 0 || calls < 0) {
+      process.grownByCalls = Long.MAX_VALUE;
+      return;
+    }
+    long total = bytes + 2 * PAGE_BYTES * calls;
+    process.grownByCalls = Math.max(0, total - process.byCalls);
+    process.byCalls = total;
   }
 
   /** Takes off from parents what was already seen of children that have ended since. */
@@ -267,6 +287,7 @@ final class ProcessAccounts {
             Seen heir = now.get(heir(process, before, now));
             if (heir != null) {
               heir.grown = less(heir.grown, process.total);
+              heir.grownByCalls = Math.max(0, heir.grownByCalls - process.byCalls);
             }
           }
         });
@@ -322,7 +343,8 @@ final class ProcessAccounts {
         process.pid,
         from,
         new Amounts(written, read, grown.processorNanos(), grown.memoryBytes()),
-        unlocated ? grown.writtenBytes() - written : 0);
+        unlocated ? grown.writtenBytes() - written : 0,
+        Math.max(0, written - process.grownByCalls));
   }
 
   private void updateGroup(Seen process) {

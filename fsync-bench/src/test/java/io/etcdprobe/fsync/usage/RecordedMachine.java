@@ -110,6 +110,12 @@ final class RecordedMachine {
     }
   }
 
+  /** Adds to a process's counters the bytes and the number of its write calls. */
+  void calls(int pid, long bytes, long calls) throws IOException {
+    Path io = proc.resolve(pid + "/io");
+    write(io, "wchar: %d\nsyscw: %d\n".formatted(bytes, calls) + Files.readString(io));
+  }
+
   void group(int pid, String lines) throws IOException {
     write(proc.resolve(pid + "/cgroup"), lines);
   }

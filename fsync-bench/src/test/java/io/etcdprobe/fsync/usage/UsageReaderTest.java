@@ -111,6 +111,46 @@ class UsageReaderTest {
         .contains("(low confidence). Some processes or cgroups were not examined");
   }
 
+  /** A process that writes in each second of the job, by the kernel's counter and by its calls. */
+  private void writer(int pid, String name, int seconds, long counted, long bytes, long calls)
+      throws IOException {
+    machine.dirty(0);
+    machine.process(pid, name, 1, seconds * counted, 0);
+    machine.calls(pid, seconds * bytes, seconds * calls);
+    machine.writes(pid, "/var/" + name);
+  }
+
+  /** Linux counts a folio of 2 MB for each 4 KiB that these databases overwrite. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 12})
+  void namesTheBackupBesideDatabasesWithInflatedCounters(int databases) throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              for (int i = 0; i < databases; i++) {
+                writer(30 + i, "db" + i, seconds, 100 * 2_000_000, 100 * 4096, 100);
+              }
+              long rest = BYTES - databases * 100 * 4096L;
+              writer(20, "backup", seconds, rest, rest, 10);
+            });
+
+    assertThat(found).startsWith("Meanwhile backup wrote").doesNotContain("db", "low confidence");
+  }
+
+  @Test
+  void namesAWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
+        .startsWith("Meanwhile qemu wrote 30 MB/s")
+        .doesNotContain("low confidence");
+  }
+
+  @Test
+  void hasLowConfidenceInACounterFarAboveWhatTheDiskReceived() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
+        .endsWith("(low confidence)");
+  }
+
   @Test
   void shouldNameAProcessWithItsUnit() throws IOException {
     String found =

@@ -47,6 +47,9 @@ final class Attributor {
   /** One that used this part as much before, and nothing was wrong, is hardly the cause. */
   private static final double PRECEDENT = 0.5;
 
+  /** Counters that exceed the disks' writes by this factor are unreliable. */
+  private static final double OVERCOUNTED = 2;
+
   /** A pause within one job. */
   private static final long GAP_NANOS = 3 * SECOND;
 
@@ -85,7 +88,7 @@ final class Attributor {
     this.read = intervals;
     this.intervals =
         resource == Resource.DISK
-            ? new Writeback(Totals.ofWrites(totals)).atDisks(intervals)
+            ? Writeback.atDisks(Totals.ofWrites(totals), intervals)
             : intervals;
     this.began = intervals.getFirst().fromNanos();
     this.from = from(began, begin, now);
@@ -251,13 +254,38 @@ final class Attributor {
    * @param more how much more all used together; 0 if unknown
    */
   private Confidence confidence(Account account, double increase, double more) {
-    if (from - began < Totals.SHORTEST_NANOS) {
+    if (from - began < Totals.SHORTEST_NANOS || isOvercounted(account)) {
       return Confidence.LOW;
     }
     boolean most = more > 0 && increase >= MOST_OF_IT * more;
     return most && from - began >= MINUTE_NANOS && !hasPrecedent(account)
         ? Confidence.HIGH
         : Confidence.MEDIUM;
+  }
+
+  /**
+   * Returns whether the processes' counters add up to far more than the disks received or have yet
+   * to receive, and this account is a likely reason. Its share of the disks is then a guess.
+   */
+  private boolean isOvercounted(Account account) {
+    long since = to;
+    double all = 0;
+    double its = 0;
+    double doubtful = 0;
+    for (Interval interval : read) {
+      Usage user = interval.toNanos() > from ? of(account, interval) : null;
+      if (user != null) {
+        since = Math.min(since, interval.fromNanos());
+        its += user.amounts().writtenBytes();
+        doubtful += user.doubtfulBytes();
+        all += interval.users().stream().mapToLong(each -> each.amounts().writtenBytes()).sum();
+      }
+    }
+    Totals disks = Totals.ofWrites(readTotals);
+    double possible = disks.between(since, to) + disks.dirtyGrowth(since);
+    return resource == Resource.DISK
+        && all > OVERCOUNTED * possible
+        && (its > OVERCOUNTED * possible || doubtful > its / 2);
   }
 
   private long endOf(Usage usage) {

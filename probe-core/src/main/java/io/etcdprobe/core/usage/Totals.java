@@ -5,6 +5,7 @@ import static io.etcdprobe.core.usage.UsageHistory.SECOND;
 import io.etcdprobe.core.usage.UsageHistory.Total;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,18 @@ final class Totals {
           new Step(amount.applyAsDouble(end.amounts().since(begin.amounts())), begin.dirtyBytes()));
     }
     return steps;
+  }
+
+  /** Returns the most that the dirty bytes have grown since a time; infinite if unknown. */
+  double dirtyGrowth(long fromNanos) {
+    if (totals.isEmpty() || totals.getLast().dirtyBytes() == Long.MAX_VALUE) {
+      return Double.POSITIVE_INFINITY;
+    }
+    LongSummaryStatistics dirty =
+        totals.subList(at(fromNanos), totals.size()).stream()
+            .mapToLong(Total::dirtyBytes)
+            .summaryStatistics();
+    return (double) dirty.getMax() - dirty.getMin();
   }
 
   /** The first total at a time or after it; the last one if there is none. */

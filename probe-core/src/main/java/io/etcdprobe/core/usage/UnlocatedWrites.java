@@ -70,6 +70,6 @@ final class UnlocatedWrites {
 
   private static Usage located(Usage user) {
     Amounts all = user.amounts().plus(new Amounts(user.unlocatedBytes(), 0, 0, 0));
-    return new Usage(user.account(), user.pid(), user.fromNanos(), all);
+    return new Usage(user.account(), user.pid(), user.fromNanos(), all, 0, user.doubtfulBytes());
   }
 }

@@ -103,6 +103,16 @@ public final class UsageHistory {
           .limit(LARGEST)
           .forEach(largest::add);
     }
+    // Inflated counters must not displace the real writers.
+    if (users.stream().anyMatch(user -> user.doubtfulBytes() > 0)) {
+      users.stream()
+          .filter(
+              user ->
+                  rate(user, nanos, Resource.DISK) >= NEGLIGIBLE * Resource.DISK.leastPerSecond())
+          .sorted(Comparator.comparingLong(Usage::confirmedBytes).reversed())
+          .limit(LARGEST)
+          .forEach(largest::add);
+    }
     List<Usage> unlocated = new ArrayList<>();
     for (Usage user : users) {
       if (user.unlocatedBytes() > 0) {
@@ -139,7 +149,8 @@ public final class UsageHistory {
         second.pid(),
         Math.min(first.fromNanos(), second.fromNanos()),
         first.amounts().plus(second.amounts()),
-        first.unlocatedBytes() + second.unlocatedBytes());
+        first.unlocatedBytes() + second.unlocatedBytes(),
+        first.doubtfulBytes() + second.doubtfulBytes());
   }
 
   /**

@@ -11,12 +11,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * Moves writes from the time at which processes made them to the time at which the disks received
  * them. A process's account has a write at once, but the kernel keeps the page in memory until its
  * flusher, an fsync or a sync writes it back (vm.dirty_expire_centisecs, 30 s by default). So a
  * disk can be busy with the pages of a process that is idle or has ended.
+ *
+ * <p>{@linkplain Usage#doubtfulBytes Doubtful bytes} count only as far as the disks received more
+ * than the confirmed writes of all processes explain.
  */
 final class Writeback {
 
@@ -30,49 +34,69 @@ final class Writeback {
   private record Pages(Usage writer, long writtenNanos, double bytes) {}
 
   private final Totals disks;
+  private final ToLongFunction<Usage> bytes;
   private final Deque<Pages> pending = new ArrayDeque<>();
   private Map<Account, Double> before = Map.of();
 
   /**
-   * @param disks what the disks wrote
+   * @param bytes selects the part of an account's writes that this object follows
    */
-  Writeback(Totals disks) {
+  private Writeback(Totals disks, ToLongFunction<Usage> bytes) {
     this.disks = disks;
+    this.bytes = bytes;
   }
 
   /**
-   * The same intervals with what the disks received of each account.
+   * Returns the same intervals with what the disks received of each account.
    *
+   * @param disks what the disks wrote
    * @param intervals by their time
    */
-  List<Interval> atDisks(List<Interval> intervals) {
-    return intervals.stream().map(this::atDisks).toList();
+  static List<Interval> atDisks(Totals disks, List<Interval> intervals) {
+    Writeback confirmed = new Writeback(disks, Usage::confirmedBytes);
+    Writeback doubtful = new Writeback(disks, Usage::doubtfulBytes);
+    List<Interval> atDisks = new ArrayList<>();
+    for (Interval interval : intervals) {
+      if (interval.toNanos() <= interval.fromNanos()) {
+        atDisks.add(interval);
+        continue;
+      }
+      Map<Account, Usage> users = new LinkedHashMap<>();
+      interval.users().forEach(user -> users.put(user.account(), withoutWrites(user)));
+      double all = disks.between(interval.fromNanos(), interval.toNanos());
+      confirmed.add(interval, all, users);
+      long explained = users.values().stream().mapToLong(Usage::confirmedBytes).sum();
+      doubtful.add(interval, Math.max(0, all - explained), users);
+      atDisks.add(
+          new Interval(interval.fromNanos(), interval.toNanos(), List.copyOf(users.values())));
+    }
+    return atDisks;
   }
 
-  private Interval atDisks(Interval interval) {
+  /**
+   * Adds to the users what the disks received of them in an interval.
+   *
+   * @param room the bytes that the disks received and that no user has yet
+   */
+  private void add(Interval interval, double room, Map<Account, Usage> users) {
     long length = interval.toNanos() - interval.fromNanos();
-    if (length <= 0) {
-      return interval;
-    }
-    double room = disks.between(interval.fromNanos(), interval.toNanos());
     Map<Account, Double> received = received(interval.users(), room, length);
-    Map<Account, Usage> users = new LinkedHashMap<>();
     Map<Account, Double> rates = new HashMap<>();
     List<Pages> kept = new ArrayList<>();
+    double left = room;
     for (Usage user : interval.users()) {
       double its = received.getOrDefault(user.account(), 0.0);
-      room -= its;
+      left -= its;
       rates.put(user.account(), its / length);
-      users.put(user.account(), with(user, its));
-      double rest = user.amounts().writtenBytes() - its;
-      if (rest > INEXACT * user.amounts().writtenBytes()) {
+      credit(user, user.fromNanos(), its, users);
+      double rest = bytes.applyAsLong(user) - its;
+      if (rest > INEXACT * bytes.applyAsLong(user)) {
         kept.add(new Pages(user, interval.toNanos(), rest));
       }
     }
-    flush(interval, room, users);
+    flush(interval, left, users);
     pending.addAll(kept);
     before = rates;
-    return new Interval(interval.fromNanos(), interval.toNanos(), List.copyOf(users.values()));
   }
 
   /**
@@ -84,7 +108,7 @@ final class Writeback {
     double all = 0;
     double steady = 0;
     for (Usage user : users) {
-      double its = user.amounts().writtenBytes();
+      double its = bytes.applyAsLong(user);
       double same = Math.min(its, before.getOrDefault(user.account(), 0.0) * length);
       first.put(user.account(), same);
       all += its;
@@ -95,8 +119,7 @@ final class Writeback {
     Map<Account, Double> received = new HashMap<>();
     for (Usage user : users) {
       double same = first.getOrDefault(user.account(), 0.0);
-      received.put(
-          user.account(), ofSteady * same + ofRest * (user.amounts().writtenBytes() - same));
+      received.put(user.account(), ofSteady * same + ofRest * (bytes.applyAsLong(user) - same));
     }
     return received;
   }
@@ -144,29 +167,29 @@ final class Writeback {
       if (flushed < pages.bytes()) {
         pending.addLast(new Pages(pages.writer(), pages.writtenNanos(), pages.bytes() - flushed));
       }
-      Usage writer = pages.writer();
+      credit(pages.writer(), interval.fromNanos(), flushed, users);
+    }
+  }
+
+  private static void credit(
+      Usage writer, long fromNanos, double written, Map<Account, Usage> users) {
+    if (Math.round(written) > 0) {
+      Amounts amounts = new Amounts(Math.round(written), 0, 0, 0);
       users.merge(
           writer.account(),
-          new Usage(
-              writer.account(),
-              writer.pid(),
-              interval.fromNanos(),
-              new Amounts(Math.round(flushed), 0, 0, 0)),
+          new Usage(writer.account(), writer.pid(), fromNanos, amounts),
           UsageHistory::sum);
     }
   }
 
-  private static Usage with(Usage user, double written) {
+  private static Usage withoutWrites(Usage user) {
     Amounts amounts = user.amounts();
     return new Usage(
         user.account(),
         user.pid(),
         user.fromNanos(),
-        new Amounts(
-            Math.round(written),
-            amounts.readBytes(),
-            amounts.processorNanos(),
-            amounts.memoryBytes()),
-        user.unlocatedBytes());
+        new Amounts(0, amounts.readBytes(), amounts.processorNanos(), amounts.memoryBytes()),
+        user.unlocatedBytes(),
+        0);
   }
 }
