@@ -25,6 +25,9 @@ public final class ConnectionReader implements AutoCloseable {
   private static final long MICRO = 1_000;
   private static final long MILLI = 1_000_000;
 
+  /** Limits memory, because anyone can connect to a port. A member has about ten per peer. */
+  static final int MOST_SOCKETS = 2048;
+
   private @Nullable SocketDiag kernel;
   private boolean closed;
 
@@ -32,7 +35,7 @@ public final class ConnectionReader implements AutoCloseable {
    * Reads the sockets with one of the ports at either end.
    *
    * @param ports at most 64
-   * @throws IOException if the kernel does not answer
+   * @throws IOException if the kernel does not respond, or the ports have too many sockets
    */
   public synchronized List<TcpConnection> read(Collection<Integer> ports) throws IOException {
     if (closed) {
@@ -45,12 +48,21 @@ public final class ConnectionReader implements AutoCloseable {
     }
     List<TcpConnection> connections = new ArrayList<>();
     try {
-      open.read(ports, socket -> connections.add(connection(socket)));
+      open.read(
+          ports,
+          socket -> {
+            if (connections.size() <= MOST_SOCKETS) {
+              connections.add(connection(socket));
+            }
+          });
     } catch (PosixException failed) {
       // The rest of this answer would be read as the next one.
       open.close();
       kernel = null;
       throw failed;
+    }
+    if (connections.size() > MOST_SOCKETS) {
+      throw new IOException("the ports have more than " + MOST_SOCKETS + " sockets");
     }
     return connections;
   }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,6 +54,25 @@ class ConnectionReaderTest {
       assertThat(far.remotePort()).isEqualTo(client.getLocalPort());
       assertThat(far.receiving().bytes()).isEqualTo(1000);
       assertThat(far.receiving().agoNanos()).isBetween(0L, 30_000_000_000L);
+    }
+  }
+
+  @Test
+  void failsInsteadOfKeepingAFloodOfConnections() throws IOException {
+    List<Socket> sockets = new ArrayList<>();
+    try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        ConnectionReader reader = new ConnectionReader()) {
+      while (sockets.size() < ConnectionReader.MOST_SOCKETS) {
+        sockets.add(new Socket(server.getInetAddress(), server.getLocalPort()));
+        sockets.add(server.accept());
+      }
+
+      assertThatThrownBy(() -> reader.read(Set.of(server.getLocalPort())))
+          .hasMessage("the ports have more than 2048 sockets");
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
     }
   }
 
