@@ -107,7 +107,8 @@ public final class DebugVarsParser {
           word(raft.get("raftState")),
           matches(raft.get("progress")),
           started.start.timing(),
-          started.start.unsafe());
+          started.start.unsafe(),
+          started.start.walDir());
     }
   }
 

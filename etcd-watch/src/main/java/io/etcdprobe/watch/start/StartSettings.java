@@ -113,7 +113,9 @@ public final class StartSettings {
   /** The options that rules need. */
   public FlagsReading reading() {
     String unsafe = settings.apply(UNSAFE);
-    return new FlagsReading(timing(), unsafe != null && TRUE.contains(unsafe));
+    String wal = settings.apply("wal-dir");
+    return new FlagsReading(
+        timing(), unsafe != null && TRUE.contains(unsafe), wal != null && !wal.isEmpty());
   }
 
   /** Null if unknown, or if etcd would not have started with it. */

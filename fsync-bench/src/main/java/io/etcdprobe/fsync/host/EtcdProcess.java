@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,9 @@ public final class EtcdProcess {
 
   /** The database within the data directory (server/storage/backend.go). */
   private static final String DATABASE = "/member/snap/db";
+
+  /** A segment of the WAL (server/storage/wal/util.go, walName). */
+  private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
   private final Path folder;
   private final List<String> commandLine;
@@ -123,17 +127,63 @@ public final class EtcdProcess {
   }
 
   /**
-   * The data directory. Null if we see another one at that path, as beside a container, without a
-   * member and without permission.
+   * The directories of a member's files, as paths that this process can use.
+   *
+   * @param data holds the database
+   * @param wal holds the WAL
+   * @param membersMounts whether the paths lead through the member's own mounts. Ours may be
+   *     read-only although the member can write
    */
-  public @Nullable Path sharedDataDirectory() {
-    String directory = dataDirectory();
+  public record Directories(Path data, Path wal, boolean membersMounts) {}
+
+  /**
+   * Returns the directories of the open database and WAL, or null if it has none open or we may not
+   * see them. The paths lead through /proc, so they reach into a container, and are valid only
+   * while the process runs.
+   */
+  public @Nullable Directories directories() {
+    Directories its = openDirectories();
+    return its == null ? null : new Directories(inRoot(its.data), inRoot(its.wal), true);
+  }
+
+  /**
+   * Returns the same directories as paths that stay valid when the process exits. Returns null if
+   * we see other directories at these paths, as beside a container.
+   */
+  public @Nullable Directories sharedDirectories() {
+    Directories its = openDirectories();
     try {
-      return directory != null
-              && Files.isSameFile(folder.resolve("root" + directory), Path.of(directory))
-          ? Path.of(directory)
+      return its != null
+              && Files.isSameFile(inRoot(its.data), its.data)
+              && Files.isSameFile(inRoot(its.wal), its.wal)
+          ? its
           : null;
-    } catch (IOException | InvalidPathException notHere) {
+    } catch (IOException notHere) {
+      return null;
+    }
+  }
+
+  private Path inRoot(Path path) {
+    return folder.resolve("root" + path);
+  }
+
+  private @Nullable Directories openDirectories() {
+    String data = null;
+    String wal = null;
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("fd"))) {
+      for (Path file : files) {
+        String target = target(file);
+        if (target.endsWith(DATABASE)) {
+          data = target.substring(0, target.lastIndexOf('/'));
+        } else if (target.startsWith("/") && SEGMENT.matcher(fileName(target)).matches()) {
+          wal = target.substring(0, target.lastIndexOf('/') + 1);
+        }
+        if (data != null && wal != null) {
+          return new Directories(Path.of(data), Path.of(wal), false);
+        }
+      }
+      return null;
+    } catch (IOException | DirectoryIteratorException | InvalidPathException unreadable) {
       return null;
     }
   }

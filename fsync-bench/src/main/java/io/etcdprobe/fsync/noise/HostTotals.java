@@ -41,7 +41,8 @@ public final class HostTotals {
     return totals == null ? null : totals.some() * 1_000;
   }
 
-  private static HostReading.@Nullable Device device(Path sys, String name) {
+  /** Returns the counters of a block device, or null if it has none. */
+  public static HostReading.@Nullable Device device(Path sys, String name) {
     String text;
     try {
       text = SmallFile.text(sys.resolve("class/block").resolve(name).resolve("stat"));

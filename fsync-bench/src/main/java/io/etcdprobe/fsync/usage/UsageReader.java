@@ -85,7 +85,12 @@ public final class UsageReader {
    * @param host the machine's state, read just now
    */
   public void look(HostReading host, long nanoTime) {
-    follow(host.device() == null ? "" : host.device().name());
+    look(host, host.device(), nanoTime);
+  }
+
+  /** The same for the disks under another device of the machine; null if it is unknown. */
+  void look(HostReading host, HostReading.@Nullable Device followed, long nanoTime) {
+    follow(followed == null ? "" : followed.name());
     long discardedBefore = discarded;
     Amounts now = total(host);
     ofProcesses.discarded(
@@ -123,6 +128,12 @@ public final class UsageReader {
   private void follow(String name) {
     if (name.equals(device)) {
       return;
+    }
+    if (!device.isEmpty() && !name.isEmpty()) {
+      // The counters of two devices cannot be compared.
+      ofProcesses.clear();
+      ofGroups.clear();
+      totalAt = 0;
     }
     device = name;
     discarded = -1;

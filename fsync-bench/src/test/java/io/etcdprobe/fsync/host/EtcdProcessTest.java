@@ -44,7 +44,23 @@ class EtcdProcessTest {
         .containsOnly(
             java.util.Map.entry("ETCD_NAME", "x=y"), java.util.Map.entry("ETCD_EMPTY", ""));
     assertThat(found.embeddedConfigFile()).isNull();
-    assertThat(found.sharedDataDirectory()).isNull();
+    assertThat(found.sharedDirectories()).isNull();
+  }
+
+  @Test
+  void reachesTheDirectoriesOfAContainerThroughItsRoot() throws Exception {
+    Path etcd = process(50, "etcd\0");
+    Path files = Files.createDirectories(etcd.resolve("fd"));
+    Files.createSymbolicLink(files.resolve("8"), Path.of("/in-pod/member/snap/db"));
+    assertThat(only().directories()).as("no WAL is open").isNull();
+
+    Files.createSymbolicLink(
+        files.resolve("9"), Path.of("/pod-wal/0000000000000001-00000000000000ff.wal"));
+
+    assertThat(only().directories())
+        .isEqualTo(
+            new EtcdProcess.Directories(
+                etcd.resolve("root/in-pod/member/snap"), etcd.resolve("root/pod-wal"), true));
   }
 
   @Test
@@ -83,13 +99,22 @@ class EtcdProcessTest {
     Path etcd = process(50, "etcd\0");
     Path files = Files.createDirectories(etcd.resolve("fd"));
     Files.createSymbolicLink(files.resolve("9"), data.resolve("member/snap/db"));
-    Path its = Files.createDirectories(etcd.resolve("root" + data));
+    Files.createSymbolicLink(
+        files.resolve("10"), data.resolve("member/wal/0000000000000000-0000000000000000.wal"));
+    Path its = etcd.resolve("root" + data);
+    for (String directory : List.of("member/snap", "member/wal")) {
+      Files.createDirectories(data.resolve(directory));
+      Files.createDirectories(its.resolve(directory));
+    }
 
-    assertThat(only().sharedDataDirectory()).isNull();
+    assertThat(only().sharedDirectories()).isNull();
 
-    Files.delete(its);
+    Files.move(its, proc.resolve("moved"));
     Files.createSymbolicLink(its, data);
-    assertThat(only().sharedDataDirectory()).isEqualTo(data);
+    assertThat(only().sharedDirectories())
+        .isEqualTo(
+            new EtcdProcess.Directories(
+                data.resolve("member/snap"), data.resolve("member/wal"), false));
   }
 
   @Test

@@ -37,6 +37,7 @@ interface Reports {
 
     private final Watch watch;
     private final URI endpoint;
+    private final LocalSpace space = new LocalSpace();
     private final long began = System.nanoTime();
 
     /**
@@ -50,7 +51,7 @@ interface Reports {
     @Override
     public WatchReport next() {
       watch.inspect();
-      return watch.judge();
+      return space.complete(watch.judge());
     }
 
     @Override

@@ -6,12 +6,14 @@ import io.etcdprobe.export.yaml.YamlReader;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.watch.access.ClientUrl;
 import io.etcdprobe.watch.start.StartSettings;
+import java.net.InetAddress;
 import java.net.URI;
-import java.nio.file.Path;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members on this machine, and how they were started. */
@@ -57,12 +59,40 @@ public final class LocalMembers {
   }
 
   /**
-   * The data directory of the member at an endpoint; null if it is not on this machine, or if we
-   * may not see that.
+   * Returns the process that provably serves an endpoint, or null. The endpoint must be an address
+   * of this machine, and exactly one member in our network namespace must listen at that address
+   * and port. The port alone is no proof, because a tunnel may use it at another address. Resolves
+   * a host name, so it may block.
    */
-  public static @Nullable Path dataDirectory(URI endpoint) {
-    Member member = member(endpoint);
-    return member == null ? null : member.process().sharedDataDirectory();
+  static @Nullable EtcdProcess serving(URI endpoint) {
+    List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));
+    if (addresses.isEmpty() || !addresses.stream().allMatch(LocalEndpoint::here)) {
+      return null;
+    }
+    List<EtcdProcess> serving =
+        EtcdProcess.all().stream()
+            .filter(process -> listensAt(process, addresses) && process.inOurNetwork())
+            .filter(process -> process.directories() != null)
+            .toList();
+    return serving.size() == 1 ? serving.getFirst() : null;
+  }
+
+  private static boolean listensAt(EtcdProcess process, List<ClientUrl> addresses) {
+    StartSettings settings = settings(process);
+    return settings != null && addresses.stream().anyMatch(url -> settings.fits(url) == 2);
+  }
+
+  private static List<ClientUrl> addresses(ClientUrl url) {
+    if (url.numeric() || url.host().equals("localhost")) {
+      return List.of(url);
+    }
+    try {
+      return Stream.of(InetAddress.getAllByName(url.host()))
+          .map(address -> new ClientUrl(url.secure(), address.getHostAddress(), url.port()))
+          .toList();
+    } catch (UnknownHostException unknown) {
+      return List.of();
+    }
   }
 
   private static @Nullable Member member(URI endpoint) {

@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
  * How a sidecar probes etcd's disk.
  *
  * @param directory where the probe writes, or null for no probe
+ * @param data a directory on the volume of the member's database, or null
  * @param interval between two writes
  * @param size of one write, bytes
  * @param off whether the volume is watched but not written to
  */
-public record ProbeOptions(@Nullable Path directory, Duration interval, int size, boolean off) {
+public record ProbeOptions(
+    @Nullable Path directory, @Nullable Path data, Duration interval, int size, boolean off) {
 
   static final Setting<Path> DIRECTORY =
       Setting.ofLocal(
@@ -21,6 +23,13 @@ public record ProbeOptions(@Nullable Path directory, Duration interval, int size
           ValueType.file("DIR"),
           null,
           "directory on etcd's disk to write to; without it the disk is not probed");
+  static final Setting<Path> DATA =
+      Setting.ofLocal(
+          "data-volume",
+          ValueType.file("DIR"),
+          null,
+          "directory on the volume of etcd's database, if probe-dir is on a separate WAL volume and"
+              + " etcd's process is not visible; nothing is written there");
   static final Setting<Duration> INTERVAL =
       Setting.of(
           "probe.interval",
@@ -36,11 +45,12 @@ public record ProbeOptions(@Nullable Path directory, Duration interval, int size
           "false",
           "write nothing to probe-dir, only monitor its volume and device");
 
-  static final List<Setting<?>> SETTINGS = List.of(DIRECTORY, INTERVAL, SIZE, OFF);
+  static final List<Setting<?>> SETTINGS = List.of(DIRECTORY, DATA, INTERVAL, SIZE, OFF);
 
   static ProbeOptions read(SettingReader reader) {
     return new ProbeOptions(
         reader.get(DIRECTORY),
+        reader.get(DATA),
         reader.require(INTERVAL),
         reader.require(SIZE).intValue(),
         reader.require(OFF));

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
@@ -14,8 +15,9 @@ import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.noise.PauseWatch;
 import io.etcdprobe.fsync.probe.DiskProbe;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
-import io.etcdprobe.fsync.usage.UsageReader;
+import io.etcdprobe.fsync.usage.MemberUsers;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,11 +36,12 @@ final class LocalHostPoller implements AutoCloseable {
   private static final long JOIN_MILLIS = 300;
 
   private final @Nullable Path directory;
+  private final LocalVolumes volumes;
   private final @Nullable DiskProbeOptions wanted;
   private final Consumer<DiskSample> samples;
   private final Runnable stalled;
   private final PauseWatch pauses;
-  private final UsageReader users = new UsageReader();
+  private final MemberUsers users = new MemberUsers();
   private final Thread thread = Thread.ofPlatform().daemon().name("host").unstarted(this::run);
   private volatile ReadResult<HostReading> host;
   private volatile String reason = "it has not started yet";
@@ -49,11 +52,13 @@ final class LocalHostPoller implements AutoCloseable {
 
   private LocalHostPoller(
       @Nullable Path directory,
+      LocalVolumes volumes,
       @Nullable DiskProbeOptions wanted,
       Consumer<DiskSample> samples,
       Runnable stalled,
       PauseWatch pauses) {
     this.directory = directory;
+    this.volumes = volumes;
     this.wanted = wanted;
     this.samples = samples;
     this.stalled = stalled;
@@ -65,6 +70,7 @@ final class LocalHostPoller implements AutoCloseable {
   /**
    * Makes the object; {@link #start} begins to read.
    *
+   * @param endpoint of the local member
    * @param timing of the local member, until {@link #follow} has the one that it runs with
    * @param samples receives each sample of the probe, on a thread of the probe
    * @param stalled called on the same thread if a sample took the member's heartbeat interval or
@@ -72,6 +78,7 @@ final class LocalHostPoller implements AutoCloseable {
    */
   static LocalHostPoller of(
       ProbeOptions options,
+      URI endpoint,
       ElectionTiming timing,
       Consumer<DiskSample> samples,
       Runnable stalled,
@@ -86,7 +93,8 @@ final class LocalHostPoller implements AutoCloseable {
                 DiskProbeOptions.DEFAULT_JITTER,
                 options.size(),
                 timing);
-    return new LocalHostPoller(directory, wanted, samples, stalled, pauses);
+    LocalVolumes volumes = new LocalVolumes(endpoint, directory, options.data());
+    return new LocalHostPoller(directory, volumes, wanted, samples, stalled, pauses);
   }
 
   /** Begins to read, if there is a directory. */
@@ -173,10 +181,10 @@ final class LocalHostPoller implements AutoCloseable {
     refused = true;
   }
 
-  private static ReadResult<HostReading> look(HostStateReader reader) {
+  private ReadResult<HostReading> look(HostStateReader reader) {
     long start = System.nanoTime();
     try {
-      HostReading reading = reader.read();
+      HostReading reading = reader.read().with(volumes.read());
       return ReadResult.answered(start, System.nanoTime(), reading);
     } catch (IOException | RuntimeException failed) {
       return ReadResult.failed(

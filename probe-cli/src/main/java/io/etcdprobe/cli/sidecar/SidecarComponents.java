@@ -3,6 +3,7 @@ package io.etcdprobe.cli.sidecar;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.ListenAddress;
+import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.SidecarOptions;
@@ -190,6 +191,7 @@ final class SidecarComponents implements AutoCloseable {
             || !Objects.equals(wanted.probe().directory(), options.probe().directory());
     boolean otherMachine =
         !wanted.probe().equals(options.probe())
+            || !local(wanted).equals(local(options))
             || !wanted.cluster().timing().equals(options.cluster().timing());
     if (otherEvents || otherRecord) {
       OutputTargets.check(output);
@@ -236,10 +238,16 @@ final class SidecarComponents implements AutoCloseable {
     probed = own;
     return LocalHostPoller.of(
         wanted.probe(),
+        local(wanted),
         wanted.cluster().timing().timing(),
         sample -> observe(sample, own),
         timer::wake,
         pauses);
+  }
+
+  /** Returns the endpoint of the member on this machine. */
+  private static URI local(SidecarOptions options) {
+    return LocalEndpoint.first(options.cluster().endpoints()).getFirst();
   }
 
   /** Goes on with the recorder of the same directory. */

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.watch;
 
-import io.etcdprobe.cli.settings.LocalMembers;
+import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
-import io.etcdprobe.fsync.usage.UsageReader;
+import io.etcdprobe.fsync.usage.MemberUsers;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,7 +18,7 @@ final class LocalUsers implements AutoCloseable {
 
   private static final long LOOK_MILLIS = 1000;
 
-  private final UsageReader users = new UsageReader();
+  private final MemberUsers users = new MemberUsers();
   private final Thread thread;
   private volatile boolean known;
 
@@ -32,14 +32,15 @@ final class LocalUsers implements AutoCloseable {
   }
 
   private void run(URI endpoint) {
-    Path directory = LocalMembers.dataDirectory(endpoint);
-    if (directory == null) {
+    LocalVolumes volumes = new LocalVolumes(endpoint, null, null);
+    Directories directories = volumes.read() == null ? null : volumes.directories();
+    if (directories == null) {
       return;
     }
-    HostStateReader host = new HostStateReader(directory);
+    HostStateReader host = new HostStateReader(directories.wal());
     try {
       while (true) {
-        look(host);
+        look(host, volumes);
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
     } catch (InterruptedException closed) {
@@ -47,9 +48,9 @@ final class LocalUsers implements AutoCloseable {
     }
   }
 
-  private void look(HostStateReader host) {
+  private void look(HostStateReader host, LocalVolumes volumes) {
     try {
-      users.look(host.read(), System.nanoTime());
+      users.look(host.read().with(volumes.read()), System.nanoTime());
       known = true;
     } catch (IOException | RuntimeException unreadable) {
       // Then findings name nobody, and the watch goes on.

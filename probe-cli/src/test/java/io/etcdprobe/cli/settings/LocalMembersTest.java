@@ -2,6 +2,7 @@ package io.etcdprobe.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -23,10 +24,15 @@ class LocalMembersTest {
   void shouldFindTheDataDirectoryOfAMemberOnThisMachine() throws Exception {
     URI endpoint = URI.create(EtcdCluster.shared(EtcdBuild.onPath()).url(1));
 
-    Path directory = Objects.requireNonNull(LocalMembers.dataDirectory(endpoint));
+    EtcdProcess process = Objects.requireNonNull(LocalMembers.serving(endpoint));
+    EtcdProcess.Directories directories = Objects.requireNonNull(process.sharedDirectories());
 
-    assertThat(directory.resolve("member/snap/db")).exists();
-    assertThat(LocalMembers.dataDirectory(URI.create("http://192.0.2.1:2379"))).isNull();
+    assertThat(directories.data().resolve("db")).exists();
+    assertThat(directories.wal()).isEqualTo(directories.data().resolveSibling("wal"));
+    assertThat(LocalMembers.serving(URI.create("http://192.0.2.1:2379"))).isNull();
+    assertThat(LocalMembers.serving(URI.create("http://127.0.0.2:" + endpoint.getPort())))
+        .as("a tunnel at the same port of another address")
+        .isNull();
   }
 
   @Test

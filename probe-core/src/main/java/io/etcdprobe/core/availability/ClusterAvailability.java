@@ -42,6 +42,13 @@ public record ClusterAvailability(
     alarms = List.copyOf(alarms);
   }
 
+  /** Returns the same cluster with the free space of the member that has this identifier. */
+  public ClusterAvailability with(String id, FreeSpace free) {
+    List<MemberAvailability> all =
+        members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
+    return new ClusterAvailability(listError, all, alarmsSeen, alarms, version, comparing, hold);
+  }
+
   /** The members that vote, also those that do not serve. */
   List<MemberAvailability> voters() {
     return members.stream().filter(member -> !member.learner()).toList();

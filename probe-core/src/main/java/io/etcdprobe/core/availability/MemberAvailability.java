@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param storageVersion of its data, from etcd 3.6 on; null if unknown
  * @param dbInUseBytes bytes of its database in use, which a defragmentation writes anew; null if
  *     unknown
- * @param freeBytes free on the volume of its data; null elsewhere than on its machine
+ * @param freeSpace on the volumes of its database and WAL; null elsewhere than on its machine
  */
 public record MemberAvailability(
     String name,
@@ -49,7 +49,7 @@ public record MemberAvailability(
     @Nullable String version,
     @Nullable String storageVersion,
     @Nullable Long dbInUseBytes,
-    @Nullable Long freeBytes) {
+    @Nullable FreeSpace freeSpace) {
 
   /**
    * Whether a member takes part in the cluster's work.
@@ -89,6 +89,29 @@ public record MemberAvailability(
   public MemberAvailability {
     urls = List.copyOf(urls);
     differsFrom = List.copyOf(differsFrom);
+  }
+
+  /** Returns the same member with free space that was read on its machine. */
+  public MemberAvailability with(FreeSpace free) {
+    return new MemberAvailability(
+        name,
+        id,
+        urls,
+        learner,
+        leader,
+        service,
+        impairment,
+        links,
+        differsFrom,
+        quotaTooSmall,
+        peerTls,
+        certificate,
+        certificateError,
+        v2Store,
+        version,
+        storageVersion,
+        dbInUseBytes,
+        free);
   }
 
   /** Returns whether it takes part in the cluster's work. */

@@ -1,12 +1,16 @@
 package io.etcdprobe.core.availability;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/** Whether the volume has the space for what follows. */
+/** Checks that a member's volumes have room for its start or its defragmentation. */
 final class VolumeSpaceCheck {
 
   /** etcd reserves the next segment of its log when it starts (wal.go, SegmentSizeBytes). */
   private static final long SEGMENT_BYTES = 64_000_000;
+
+  /** The database file grows in steps of about this size (bbolt, DefaultAllocSize). */
+  private static final long GROWTH_BYTES = 17_000_000;
 
   private static final double MEGABYTE = 1e6;
 
@@ -16,34 +20,47 @@ final class VolumeSpaceCheck {
     if (purpose.removes()) {
       return List.of();
     }
+    FreeSpace free = member.freeSpace();
+    Long data = free == null ? null : free.dataBytes();
+    Long wal = free == null ? null : free.walBytes();
     Long inUse = member.dbInUseBytes();
     // A defragmentation writes all that is in use to a new file before it deletes the old one.
     long copied = purpose.stops() || inUse == null ? 0 : inUse;
-    long needed = SEGMENT_BYTES + copied;
-    Long free = member.freeBytes();
-    if (free != null && free < needed) {
-      return List.of(
-          new StopReason(
-              StopVerdict.NO,
-              "its volume has "
-                  + megabytes(free)
-                  + " free, and "
-                  + (purpose.stops() ? "the start" : "the defragmentation")
-                  + " needs "
-                  + megabytes(needed),
-              "free some space first"));
+    long needed = copied + (wal == null ? SEGMENT_BYTES : GROWTH_BYTES);
+    String volume = wal == null ? "its volume" : "its database volume";
+    List<StopReason> reasons = new ArrayList<>();
+    if (wal != null && wal < SEGMENT_BYTES && purpose.stops()) {
+      reasons.add(tooFull("its WAL volume", wal, SEGMENT_BYTES, purpose));
     }
-    // Less than a segment is what etcd has to find at any time.
-    if (free == null && !purpose.stops() && (inUse == null || inUse > SEGMENT_BYTES)) {
-      return List.of(
-          new StopReason(
-              StopVerdict.UNKNOWN,
-              "the free space on its volume is not seen",
-              inUse == null
-                  ? "see that there is room for a copy of its database"
-                  : "see that " + megabytes(needed) + " are free"));
+    if (data != null && data < needed) {
+      reasons.add(tooFull(volume, data, needed, purpose));
+    } else if (!purpose.stops() && inUse == null) {
+      reasons.add(StopReason.unknown("the size of its database is unknown", null));
+    } else if (data == null) {
+      String advice = "run can-stop as root on its node, or ask its sidecar with --sidecar";
+      // A running member needs room for a WAL segment at any time, but not for a large copy.
+      reasons.add(
+          copied > SEGMENT_BYTES
+              ? StopReason.unknown(
+                  "the defragmentation needs "
+                      + megabytes(needed)
+                      + ", and its free disk space cannot be seen from here",
+                  advice)
+              : StopReason.note("its free disk space was not checked", advice));
     }
-    return List.of();
+    return reasons;
+  }
+
+  private static StopReason tooFull(String volume, long free, long needed, StopPurpose purpose) {
+    return new StopReason(
+        StopVerdict.NO,
+        "%s has %s free, and %s needs %s"
+            .formatted(
+                volume,
+                megabytes(free),
+                purpose.stops() ? "the start" : "the defragmentation",
+                megabytes(needed)),
+        "free some space first");
   }
 
   private static String megabytes(long bytes) {

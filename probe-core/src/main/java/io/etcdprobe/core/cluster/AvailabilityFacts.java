@@ -17,7 +17,6 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.member.V2Store;
-import io.etcdprobe.core.sidecar.HostReading;
 import io.etcdprobe.core.window.ClusterWindow;
 import io.etcdprobe.core.window.Divergence;
 import io.etcdprobe.core.window.Inspection;
@@ -149,7 +148,6 @@ public final class AvailabilityFacts {
   private MemberAvailability member(MemberInfo info, Service service) {
     MemberWindow member = watched(info);
     StatusReading status = member == null ? null : Lookback.last(member.status());
-    HostReading host = member == null ? null : Lookback.last(member.local().host());
     ReadResult<PeerCertificate> certificate = inspection.certificates().get(info.id());
     ReadError unread = certificate == null ? null : certificate.error();
     ReadResult<V2Store> v2Store = inspection.v2Stores().get(info.id());
@@ -175,7 +173,7 @@ public final class AvailabilityFacts {
         member == null || member.version().isEmpty() ? null : member.version(),
         status == null || status.storageVersion().isEmpty() ? null : status.storageVersion(),
         member == null ? null : inUse(member, status),
-        host == null ? null : (Long) host.volume().freeBytes());
+        FreeSpaceFacts.of(member, window.nowNanos()));
   }
 
   private @Nullable Links links(MemberWindow member) {

@@ -97,6 +97,11 @@ public record WatchReport(
     return with(members, unwatched, same, status, peers);
   }
 
+  /** Returns the same report with other facts for stopping a member. */
+  public WatchReport withAvailability(ClusterAvailability facts) {
+    return new WatchReport(time, status, cluster, members, unwatched, findings, peers, facts);
+  }
+
   /** The report of a cluster of which nothing is known. */
   public static WatchReport unknown(Instant time) {
     return new WatchReport(

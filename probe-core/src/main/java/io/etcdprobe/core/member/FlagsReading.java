@@ -8,5 +8,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timing its timing, or null if unknown
  * @param unsafe whether it runs with {@code --unsafe-no-fsync}
+ * @param walDir whether it runs with {@code --wal-dir}
  */
-public record FlagsReading(@Nullable ElectionTiming timing, boolean unsafe) {}
+public record FlagsReading(@Nullable ElectionTiming timing, boolean unsafe, boolean walDir) {}

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param timing the timing in its command line, or null if it has none there
  * @param unsafe whether its command line has {@code --unsafe-no-fsync}: confirmed writes are then
  *     not on its disk
+ * @param walDir whether its command line has {@code --wal-dir}
  */
 public record RaftReading(
     String memberId,
@@ -29,11 +30,26 @@ public record RaftReading(
     String state,
     Map<String, Long> match,
     @Nullable ElectionTiming timing,
-    boolean unsafe) {
+    boolean unsafe,
+    boolean walDir) {
 
   /** Takes a copy of the map. */
   public RaftReading {
     match = Map.copyOf(match);
+  }
+
+  /** The state of a member that is not known to run with {@code --wal-dir}. */
+  public RaftReading(
+      String memberId,
+      long term,
+      long commit,
+      long applied,
+      String leaderId,
+      String state,
+      Map<String, Long> match,
+      @Nullable ElectionTiming timing,
+      boolean unsafe) {
+    this(memberId, term, commit, applied, leaderId, state, match, timing, unsafe, false);
   }
 
   /**

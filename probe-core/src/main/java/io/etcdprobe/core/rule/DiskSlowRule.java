@@ -227,10 +227,10 @@ final class DiskSlowRule implements MemberRule {
     HostReading.Device after = null;
     for (HostReading host :
         Lookback.answers(member.local().host(), cluster.nowNanos(), LONG_NANOS)) {
-      before = before == null ? host.device() : before;
-      after = host.device();
+      before = before == null ? host.walDevice() : before;
+      after = host.walDevice();
     }
-    if (before == null || after == null) {
+    if (before == null || after == null || !before.name().equals(after.name())) {
       return "";
     }
     Double write = mean(before.writes(), after.writes(), before.writeNanos(), after.writeNanos());

@@ -206,6 +206,13 @@ public final class UsageHistory {
     return during >= Totals.MORE * usual + LEAST_DISCARDED ? during : 0;
   }
 
+  /** Forgets all readings. */
+  public synchronized void clear() {
+    discards.clear();
+    totals.clear();
+    intervals.clear();
+  }
+
   /** Notes that the reading at this time left out processes or cgroups because of a limit. */
   public synchronized void skipped(long nanos) {
     skippedNanos = nanos;

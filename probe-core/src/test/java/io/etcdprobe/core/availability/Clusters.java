@@ -51,6 +51,7 @@ final class Clusters {
         .with("service", new Service(service, Instant.EPOCH, null))
         .with("version", "3.5.30")
         .with("dbInUseBytes", 20_000_000L)
+        .with("freeSpace", new FreeSpace(9_000_000_000L, null))
         .build();
   }
 

@@ -399,12 +399,20 @@ class StopJudgeTest {
   void shouldKnowTheSpaceThatADefragmentationAndAStartNeed() {
     ClusterAvailability large = change(healthy(3), "m2", "dbInUseBytes", 900_000_000L);
 
-    assertThat(judge(large, "m2", "defrag")).startsWith("unknown; the free space");
-    assertThat(judge(change(large, "m2", "freeBytes", 950_000_000L), "m2", "defrag"))
+    ClusterAvailability unseen = change(large, "m2", "freeSpace", null);
+    assertThat(judge(unseen, "m2", "defrag"))
+        .startsWith("unknown; the defragmentation needs 964 MB");
+    assertThat(judge(unseen, "m2", "restart"))
+        .startsWith(YES + "; its free disk space was not checked");
+    assertThat(
+            judge(
+                change(large, "m2", "freeSpace", new FreeSpace(950_000_000L, null)),
+                "m2",
+                "defrag"))
         .isEqualTo(
             "no; its volume has 950 MB free, and the defragmentation needs 964 MB -> free some"
                 + " space first");
-    ClusterAvailability full = change(large, "m2", "freeBytes", 20_000_000L);
+    ClusterAvailability full = change(large, "m2", "freeSpace", new FreeSpace(20_000_000L, null));
     assertThat(judge(full, "m2", "restart"))
         .startsWith("no; its volume has 20 MB free, and the start needs 64 MB");
     assertThat(judge(full, "m2", "remove")).startsWith("yes");

@@ -90,7 +90,7 @@ class AvailabilityFactsTest {
     assertThat(second.urls()).containsExactly("http://m2", "http://m2:2380");
     assertThat(second.version()).isEqualTo("3.5.30");
     assertThat(second.dbInUseBytes()).isEqualTo(19_000_000);
-    assertThat(second.freeBytes()).isNull();
+    assertThat(second.freeSpace()).isNull();
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.rule.Suspicion;
 import io.etcdprobe.core.sidecar.DiskProbeReport;
 import io.etcdprobe.core.sidecar.HostReading;
+import io.etcdprobe.core.sidecar.MemberVolumes;
 import io.etcdprobe.core.sidecar.ProbeState;
 import io.etcdprobe.core.stall.Stall;
 import io.etcdprobe.core.stall.StallOrigin;
@@ -57,6 +58,26 @@ class BesideTheMemberTest {
           .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_FULL))
           .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.valueOf(severity)));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.1, 0.5, ''",
+    "0.01, 0.5, its database volume has 10 MB free",
+    "0.5, 0.1, its WAL volume has 100 MB free",
+    "0.04, 0.1, its WAL volume has 100 MB free"
+  })
+  void checksTheVolumesOfTheDatabaseAndTheWal(double dataGb, double walGb, String text) {
+    HostReading wal = volume(1, walGb, 900_000, false);
+    MemberVolumes volumes =
+        new MemberVolumes(
+            new MemberVolumes.Storage(volume(1, dataGb, 900_000, false).volume(), null, false),
+            new MemberVolumes.Storage(wal.volume(), null, true));
+
+    List<Suspicion> found = judge(leader().machine(wal.with(volumes)).healthy(20));
+
+    assertThat(found).hasSize(text.isEmpty() ? 0 : 1);
+    assertThat(found).allSatisfy(one -> assertThat(one.text()).startsWith(text));
   }
 
   @Test

@@ -1,0 +1,99 @@
+package io.etcdprobe.fsync.host;
+
+import io.etcdprobe.core.sidecar.HostReading;
+import io.etcdprobe.core.sidecar.MemberVolumes;
+import io.etcdprobe.core.sidecar.MemberVolumes.Storage;
+import io.etcdprobe.fsync.facts.TargetInspector;
+import io.etcdprobe.fsync.host.EtcdProcess.Directories;
+import io.etcdprobe.fsync.noise.HostTotals;
+import io.etcdprobe.fsync.posix.FileStatus;
+import io.etcdprobe.fsync.posix.Volume;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the volumes under a member's database and WAL. It opens nothing on them, so the directories
+ * need not be readable. It may block on a file system that hangs. Use from one thread.
+ */
+public final class MemberVolumeReader {
+
+  private static final Path PROC = Path.of("/proc");
+  private static final Path SYS = Path.of("/sys");
+
+  private final Directories directories;
+  private final @Nullable Path probed;
+
+  /** The names of block devices by the numbers of their file systems. */
+  private final Map<String, Optional<String>> devices = new HashMap<>();
+
+  /**
+   * @param probed the probe's directory; null if there is none
+   */
+  public MemberVolumeReader(Directories directories, @Nullable Path probed) {
+    this.directories = directories;
+    this.probed = probed;
+  }
+
+  /**
+   * Reads the volumes once.
+   *
+   * @throws IOException if a directory is gone, or its file system reports no size
+   */
+  public MemberVolumes read() throws IOException {
+    String data = number(directories.data());
+    String wal = number(directories.wal());
+    String probe = probed == null ? "" : number(probed);
+    devices.keySet().retainAll(List.of(data, wal));
+    return new MemberVolumes(
+        storage(directories.data(), data, probe),
+        wal.equals(data) ? null : storage(directories.wal(), wal, probe));
+  }
+
+  private static String number(Path directory) throws IOException {
+    return FileStatus.of(directory).deviceNumber();
+  }
+
+  private Storage storage(Path directory, String number, String probe) throws IOException {
+    Volume volume = Volume.of(directory);
+    if (!volume.isKnown()) {
+      throw new IOException("the file system of " + directory + " reports no size");
+    }
+    return new Storage(
+        new HostReading.Volume(
+            volume.sizeBytes(),
+            volume.freeBytes(),
+            volume.inodes() == 0 ? null : volume.freeInodes(),
+            directories.membersMounts()
+                ? volume.readOnly()
+                : probed != null && number.equals(probe) && Volume.of(probed).readOnly(),
+            List.of()),
+        devices
+            .computeIfAbsent(number, absent -> device(directory, number))
+            .map(name -> HostTotals.device(SYS, name))
+            .orElse(null),
+        number.equals(probe));
+  }
+
+  private static Optional<String> device(Path directory, String number) {
+    try {
+      Path block = SYS.resolve("dev/block").resolve(number);
+      if (Files.exists(block)) {
+        return Optional.of(String.valueOf(block.toRealPath().getFileName()));
+      }
+      // btrfs has numbers of its own. Our mounts show its device unless it is in a container.
+      Path real = directory.toRealPath();
+      return Files.isSameFile(real, directory)
+          ? Optional.ofNullable(new TargetInspector(PROC, SYS).inspect(real).device())
+              .map(device -> device.name())
+          : Optional.empty();
+    } catch (IOException unknown) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.etcdprobe.cli.canstop;
+
+import io.etcdprobe.cli.settings.LocalVolumes;
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.sidecar.MemberVolumes;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the free space of members on this machine to a report. A member is on this machine if it
+ * responds at an endpoint that a local etcd process serves. Use from one thread.
+ */
+final class LocalSpace {
+
+  /** The time for reading the volumes, after which they count as unknown. */
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** Reads one endpoint's volumes on another thread, because a file system may hang. */
+  private static final class Reader {
+    private final LocalVolumes volumes;
+    private @Nullable FutureTask<@Nullable MemberVolumes> reading;
+
+    private Reader(String endpoint) {
+      volumes = new LocalVolumes(URI.create(endpoint), null, null);
+    }
+
+    private @Nullable MemberVolumes read() {
+      if (reading != null && !reading.isDone()) {
+        return null;
+      }
+      FutureTask<@Nullable MemberVolumes> next = new FutureTask<>(volumes::read);
+      reading = next;
+      Thread.ofPlatform().daemon().name("volumes").start(next);
+      try {
+        return next.get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        return null;
+      } catch (ExecutionException | TimeoutException unreadable) {
+        return null;
+      }
+    }
+  }
+
+  private final Map<String, Reader> readers = new HashMap<>();
+
+  /** Returns the report with the current free space of each member that is on this machine. */
+  WatchReport complete(WatchReport report) {
+    ClusterAvailability cluster = report.availability();
+    if (cluster == null) {
+      return report;
+    }
+    for (MemberReport member : report.members()) {
+      MemberVolumes volumes =
+          member.reachable() && !member.id().isEmpty()
+              ? readers.computeIfAbsent(member.endpoint(), Reader::new).read()
+              : null;
+      if (volumes != null) {
+        cluster = cluster.with(member.id(), volumes.freeSpace());
+      }
+    }
+    return report.withAvailability(cluster);
+  }
+}

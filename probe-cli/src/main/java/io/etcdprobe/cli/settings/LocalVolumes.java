@@ -1,0 +1,92 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.core.sidecar.MemberVolumes;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.EtcdProcess.Directories;
+import io.etcdprobe.fsync.host.MemberVolumeReader;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and reads the volumes of the member at an endpoint of this machine. It follows a member
+ * that restarts, and keeps reading its volumes while it is down. Use from one thread, which may
+ * block on a file system that hangs.
+ */
+public final class LocalVolumes {
+
+  private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A search reads all processes, and in a container it may never succeed. */
+  private static final long LONGEST_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final URI endpoint;
+  private final @Nullable Path probed;
+  private @Nullable EtcdProcess process;
+
+  /** The directories to read while the member's process is not visible. */
+  private @Nullable Directories lasting;
+
+  private @Nullable Directories directories;
+  private @Nullable MemberVolumeReader reader;
+  private long searchAt = System.nanoTime();
+  private long pauseNanos = FIRST_PAUSE_NANOS;
+
+  /**
+   * @param probed the probe's directory; null if there is none
+   * @param data a directory on the database's volume, for when the member's process is not visible.
+   *     The probe's directory then stands for the WAL. Null if there is none
+   */
+  public LocalVolumes(URI endpoint, @Nullable Path probed, @Nullable Path data) {
+    this.endpoint = endpoint;
+    this.probed = probed;
+    if (data != null && probed != null) {
+      lasting = new Directories(data, probed, false);
+      use(lasting);
+    }
+  }
+
+  /** Returns the volumes, or null if they are unknown or cannot be read. */
+  public @Nullable MemberVolumes read() {
+    if (process != null && !process.isRunning()) {
+      process = null;
+      use(lasting);
+      pauseNanos = FIRST_PAUSE_NANOS;
+    }
+    if (process == null && System.nanoTime() - searchAt >= 0) {
+      searchAt = System.nanoTime() + pauseNanos;
+      pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS);
+      search();
+    }
+    try {
+      return reader == null ? null : reader.read();
+    } catch (IOException gone) {
+      process = null;
+      use(lasting);
+      return null;
+    }
+  }
+
+  /** Returns the member's directories, if possible by paths that outlast it; null if unknown. */
+  public @Nullable Directories directories() {
+    return lasting == null ? directories : lasting;
+  }
+
+  private void search() {
+    EtcdProcess serving = LocalMembers.serving(endpoint);
+    Directories found = serving == null ? null : serving.directories();
+    if (serving != null && found != null) {
+      Directories shared = serving.sharedDirectories();
+      lasting = shared == null ? lasting : shared;
+      process = serving;
+      use(found);
+    }
+  }
+
+  private void use(@Nullable Directories found) {
+    directories = found;
+    reader = found == null ? null : new MemberVolumeReader(found, probed);
+  }
+}
