@@ -27,6 +27,9 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
   private static final double PERIOD_NANOS = 5e9 / 3;
   private static final int STREAMS = 2;
 
+  /** Two heartbeats may arrive this much closer together than they were sent. */
+  private static final double JITTER_NANOS = 0.25e9;
+
   /** The sender of a link heartbeat, which names none. */
   private static final String NOBODY = "0";
 
@@ -67,7 +70,7 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
         break;
       }
       double ticks = received / bytes / STREAMS;
-      double mostPerLink = Math.floor(longest / PERIOD_NANOS) + 1;
+      double mostPerLink = Math.floor((longest + JITTER_NANOS) / PERIOD_NANOS) + 1;
       long shortest = latest.startNanos() - earlier.endNanos();
       // One heartbeat may be late.
       double leastPerLink =
