@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -117,7 +118,9 @@ public final class MemberHttp implements AutoCloseable {
         "/debug/vars",
         answer -> {
           requireOk(answer);
-          return variables.parse(answer.body());
+          RaftReading raft = variables.parse(answer.body());
+          OptionalLong seconds = answer.serverSeconds();
+          return seconds.isPresent() ? raft.at(seconds.getAsLong()) : raft;
         });
   }
 

@@ -92,36 +92,31 @@ final class MemberSampler implements AutoCloseable {
     this.quorumSlowAt = clock.nanoTime() - SLOW_REMEMBERED_NANOS;
   }
 
-  /**
-   * Starts polling.
-   *
-   * @param usual interval of most sources
-   * @param metrics interval of the metrics
-   */
-  void start(SourceInterval usual, SourceInterval metrics, Canary canary) {
+  /** Starts polling. */
+  void start(MemberIntervals intervals, Canary canary) {
+    SourceInterval usual = intervals.usual();
     String key = canary.key();
     long nanos = usual.nanos();
-    SourceInterval rare = usual.times(WatchOptions.RARELY);
     threads.start(
         "raft",
         SourceInterval.always(nanos / 2),
-        () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS)));
+        () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS), intervals.read().idles()));
     // By this small request most faults show first.
     threads.start(
         "linearizable",
-        usual,
+        intervals.read(),
         unlessSilent(() -> pollPulse(key)),
         () -> policy.pollsEachSecond(member.linearizable.latest()));
-    start("metrics", metrics, this::pollMetrics);
+    start("metrics", intervals.metrics(), this::pollMetrics);
     start("status", usual, this::pollStatus);
     start("serializable", usual, () -> pollSerializable(key));
     if (canary.written()) {
-      start("put", usual, () -> pollQuorum(member.puts, () -> source.emptyWrite(key)));
+      start("put", intervals.write(), () -> pollQuorum(member.puts, () -> source.emptyWrite(key)));
     }
-    start("health", rare, this::pollHealth);
+    start("health", intervals.health(), this::pollHealth);
     // These two have the same answer on every member.
-    start("alarms", rare, () -> poll(member.alarms, source::alarms));
-    start("members", rare, () -> pollMembers(nanos));
+    start("alarms", intervals.alarms(), () -> poll(member.alarms, source::alarms));
+    start("members", intervals.members(), () -> pollMembers(nanos));
   }
 
   private void start(String what, SourceInterval interval, PollingThreads.Request request) {
@@ -140,15 +135,34 @@ final class MemberSampler implements AutoCloseable {
   /**
    * Polls the live raft state. If the member does not serve it, the status is used instead, and the
    * live state is rarely polled.
+   *
+   * @param rarelyTested whether linearizable reads of this member are rare while all is quiet
    */
-  private void pollRaft(long leaderlessNanos) throws InterruptedException {
+  private void pollRaft(long leaderlessNanos, boolean rarelyTested) throws InterruptedException {
     RaftReading answer = pollRaftOnce();
+    if (rarelyTested && answer != null && quiet.at(clock.nanoTime())) {
+      checkProgress(answer);
+    }
     for (int again = 0; again < policy.leaderlessRequests(); again++) {
       if (answer == null || answer.hasLeader() || threads.closed()) {
         return;
       }
       clock.sleep(leaderlessNanos);
       answer = pollRaftOnce();
+    }
+  }
+
+  /**
+   * Ends the quiet period if committed entries wait for half a heartbeat interval. Raft applies
+   * them only after the WAL is synced, so this shows a slow disk without a test write.
+   */
+  private void checkProgress(RaftReading before) throws InterruptedException {
+    if (before.applied() < before.commit()) {
+      clock.sleep(member.heartbeatNanos() / 2);
+      RaftReading after = pollRaftOnce();
+      if (after != null && after.applied() < before.commit()) {
+        quiet.disturb();
+      }
     }
   }
 

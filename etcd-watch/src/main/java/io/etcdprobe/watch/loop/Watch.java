@@ -4,7 +4,6 @@ import io.etcdprobe.core.cluster.AvailabilityFacts;
 import io.etcdprobe.core.cluster.ClusterJudge;
 import io.etcdprobe.core.cluster.ClusterReport;
 import io.etcdprobe.core.cluster.FindingTracker;
-import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.heatmap.HeatmapRecorder;
@@ -23,9 +22,7 @@ import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +37,6 @@ public final class Watch implements AutoCloseable {
 
   /** The rules look back as far at what a fault leaves behind. */
   private static final long MEMORY_NANOS = 30_000_000_000L;
-
-  /** Findings that more readings would not change. */
-  private static final Set<Cause> LASTING = EnumSet.of(Cause.VERSION_DEFECT, Cause.NOT_COMPACTED);
 
   private final SleepClock clock;
   private final WatchOptions options;
@@ -118,7 +112,7 @@ public final class Watch implements AutoCloseable {
             policy,
             heatmap,
             options.otherwise().timing().heartbeatNanos());
-    sampler.start(options.interval(endpoint), options.metricsInterval(endpoint), options.canary());
+    sampler.start(options.intervals(endpoint), options.canary());
     if (endpoint.equals(options.endpoints().getFirst())) {
       local.start(sampler.threads, sampler.member);
     }
@@ -252,7 +246,7 @@ public final class Watch implements AutoCloseable {
         && judged.nowNanos() - began >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
         && !tracker.suspects(began + length.toNanos())
-        && tracker.lately().stream().allMatch(found -> LASTING.contains(found.cause()))
+        && tracker.lately().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
         && SettledVerdict.is(judged, options.canary().written(), options.interval().toNanos());
   }

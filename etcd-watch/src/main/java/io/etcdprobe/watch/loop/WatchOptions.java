@@ -77,6 +77,15 @@ public record WatchOptions(
     return new WatchOptions(endpoints, CLOSELY, canary, discover, timing, CLOSELY, true, rounds);
   }
 
+  /** Returns the intervals of all sources of a member. */
+  MemberIntervals intervals(URI endpoint) {
+    MemberIntervals all = MemberIntervals.of(interval(endpoint), metricsInterval(endpoint));
+    if (!eases || rounds != null) {
+      return all;
+    }
+    return endpoint.equals(endpoints.getFirst()) ? all.local(canary.written()) : all.peer();
+  }
+
   /** The interval of most sources of a member. */
   SourceInterval interval(URI endpoint) {
     return interval(endpoint, 2);

@@ -108,7 +108,8 @@ public final class DebugVarsParser {
           matches(raft.get("progress")),
           started.start.timing(),
           started.start.unsafe(),
-          started.start.walDir());
+          started.start.walDir(),
+          null);
     }
   }
 

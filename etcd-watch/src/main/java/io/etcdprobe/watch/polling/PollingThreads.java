@@ -85,7 +85,11 @@ public final class PollingThreads implements AutoCloseable {
       await(timer, sent + interval.rounds() * SECOND);
       sent = clock.nanoTime();
       request.send();
-      timer.ended(clock.nanoTime(), quiet.ease());
+      boolean eased = quiet.ease();
+      timer.ended(clock.nanoTime(), eased);
+      if (eased && quiet.nothingFound()) {
+        timer.idle();
+      }
       if (soon.getAsBoolean()) {
         timer.dueBy(clock.nanoTime() + SECOND);
       }

@@ -13,10 +13,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class PollingTimer {
 
+  /** Rules compare several recent results, so a source that was idle delivers them in a hurry. */
+  private static final int CATCH_UP_REQUESTS = 2;
+
+  private static final long CATCH_UP_NANOS = 1_000_000_000L;
+
   private final SourceInterval interval;
   private final LongUnaryOperator random;
   private final @Nullable PollingRounds rounds;
   private long due;
+  private boolean postponed;
+  private int catchUp;
 
   /**
    * @param now of the monotonic clock, nanoseconds
@@ -48,12 +55,23 @@ final class PollingTimer {
   /**
    * The quiet period has ended. If the source is due later than in an interval, a random time
    * within it is picked. One that is polled in rounds has waited longer, and is due in a quarter of
-   * it.
+   * it. One that was {@linkplain #idle idle} is due at once, because its last result is old.
    */
   void hurry(long now) {
+    if (postponed) {
+      postponed = false;
+      catchUp = CATCH_UP_REQUESTS;
+      dueBy(now);
+    }
     if (due - now > interval.nanos()) {
       due = now + random.applyAsLong(interval.nanos() / (rounds == null ? 1 : 4));
     }
+  }
+
+  /** Stretches the quiet interval that has just begun to the idle interval. */
+  void idle() {
+    postponed = interval.idles();
+    due += interval.idleNanos() - interval.quietNanos();
   }
 
   /** The source is due at this time at the latest. */
@@ -67,6 +85,7 @@ final class PollingTimer {
    * @param quiet whether nothing is unusual
    */
   void ended(long now, boolean quiet) {
+    postponed = false;
     if (quiet && rounds != null) {
       due = rounds.next(now, interval.rounds()) + random.applyAsLong(PollingRounds.SPREAD_NANOS);
       return;
@@ -74,6 +93,10 @@ final class PollingTimer {
     due += quiet ? interval.quietNanos() : interval.nanos();
     if (due - now < 0) {
       due = now;
+    }
+    if (catchUp > 0) {
+      catchUp--;
+      dueBy(now + CATCH_UP_NANOS);
     }
   }
 }

@@ -35,6 +35,7 @@ public final class QuietPeriod {
   private final AtomicBoolean eased = new AtomicBoolean();
   private volatile long disturbedAt;
   private volatile long inspectedAt;
+  private volatile boolean nothingFound;
   private volatile boolean ended;
 
   private QuietPeriod(
@@ -148,10 +149,16 @@ public final class QuietPeriod {
       now.add(finding.member() + " " + finding.cause() + " " + finding.severity());
       worst = finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
     }
+    nothingFound = findings.stream().allMatch(finding -> finding.cause().permanent());
     Set<String> before = known.getAndSet(now);
     if (worst != Severity.INFO || (attention == null && !before.containsAll(now))) {
       disturb(worst == Severity.CRITICAL);
     }
+  }
+
+  /** Returns whether the latest judgment had no finding that needs frequent readings. */
+  public boolean nothingFound() {
+    return nothingFound;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.polling;
 
+import java.time.Duration;
+
 /**
  * The time between two requests to one source of a member.
  *
@@ -7,12 +9,14 @@ package io.etcdprobe.watch.polling;
  * @param quietNanos interval while nothing is unusual, not less than {@code nanos}
  * @param rounds number of rounds between two requests while nothing is unusual, if the cluster is
  *     polled in rounds
+ * @param idleNanos interval while nothing is unusual and there is no finding, not less than {@code
+ *     quietNanos}
  */
-public record SourceInterval(long nanos, long quietNanos, int rounds) {
+public record SourceInterval(long nanos, long quietNanos, int rounds, long idleNanos) {
 
   /** An interval of a source that is polled in every round. */
   public SourceInterval(long nanos, long quietNanos) {
-    this(nanos, quietNanos, 1);
+    this(nanos, quietNanos, 1, quietNanos);
   }
 
   /** The same interval at all times. */
@@ -22,6 +26,17 @@ public record SourceInterval(long nanos, long quietNanos, int rounds) {
 
   /** An interval that is longer by a factor. */
   public SourceInterval times(int factor) {
-    return new SourceInterval(factor * nanos, factor * quietNanos, factor * rounds);
+    return new SourceInterval(
+        factor * nanos, factor * quietNanos, factor * rounds, factor * idleNanos);
+  }
+
+  /** Returns whether the source is polled less often while there is no finding. */
+  public boolean idles() {
+    return idleNanos > quietNanos;
+  }
+
+  /** Returns the same with at least this interval while there is no finding. */
+  public SourceInterval idling(Duration interval) {
+    return new SourceInterval(nanos, quietNanos, rounds, Math.max(quietNanos, interval.toNanos()));
   }
 }

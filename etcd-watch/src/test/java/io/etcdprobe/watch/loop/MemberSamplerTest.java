@@ -150,7 +150,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
-      sampler.start(OFTEN, OFTEN, READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       raftDuring(member, member.alone, 3);
       assertThat(raftDuring(member, member.alone, 10)).as("all is quick").isGreaterThan(50);
 
@@ -174,7 +174,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
-      sampler.start(OFTEN, OFTEN, READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       // The raft state is asked for twice in an interval, the status in every fourth: eight to one.
       assertThat(raftDuring(member, 10)).as("all answers").isGreaterThan(50);
 
@@ -215,9 +215,9 @@ class MemberSamplerTest {
         MemberSampler third =
             sampler("http://m3:1", always, new QuietPeriod(clock, QuietPeriod.NEVER))) {
       SourceInterval eased = new SourceInterval(OFTEN.nanos(), Duration.ofHours(2).toNanos());
-      first.start(eased, eased, READ_ONLY);
-      second.start(OFTEN, OFTEN, READ_ONLY);
-      third.start(OFTEN, OFTEN, READ_ONLY);
+      first.start(MemberIntervals.of(eased, eased), READ_ONLY);
+      second.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      third.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
       quorumDuring(quietly, always, 5);
       int raft = quietly.raft.get();
@@ -235,7 +235,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
     try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
-      sampler.start(OFTEN, OFTEN, READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
 
       member.quorumTakes = member.quorumTakes.plusMillis(16);
@@ -254,7 +254,7 @@ class MemberSamplerTest {
     member.quorumAnswers = false;
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
     try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
-      sampler.start(OFTEN, OFTEN, READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       quorumDuring(member, member, 3);
       clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
 
@@ -281,7 +281,7 @@ class MemberSamplerTest {
             PollingPolicy.ALONE,
             new HeatmapRecorder(null, HeatmapRecorder.FINE),
             100_000_000)) {
-      sampler.start(OFTEN, OFTEN, READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
       quorumDuring(member, member, 5);
       int status = member.status.get();
       int raft = member.raft.get();

@@ -67,6 +67,12 @@ public final class ScriptedMember implements UninspectedSource {
   /** How many times it was asked. */
   public volatile int questions;
 
+  /** How many times its metrics were read. */
+  volatile int metricsReads;
+
+  /** How many committed entries wait for its disk. */
+  volatile long backlog;
+
   /** Whether nobody will ask it any more. */
   public volatile boolean closed;
 
@@ -220,7 +226,7 @@ public final class ScriptedMember implements UninspectedSource {
             id,
             2,
             index(),
-            index(),
+            index() - backlog,
             cutOff ? "0" : leader,
             cutOff ? "StateCandidate" : leads ? "StateLeader" : "StateFollower",
             leads
@@ -232,7 +238,9 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   @Override
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time runs
   public ReadResult<MetricsReading> metrics() {
+    metricsReads++;
     RecordedPages pages = recorded;
     if (pages != null) {
       return answered(pages.metrics(hangsForSeconds()));

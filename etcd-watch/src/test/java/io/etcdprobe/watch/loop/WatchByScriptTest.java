@@ -93,6 +93,34 @@ class WatchByScriptTest {
   }
 
   @Test
+  void readsOtherMembersMetricsRarelyUntilTheirRaftStateShowsABacklog() {
+    seconds(60);
+    int own = member("1").metricsReads;
+    int other = member("2").metricsReads;
+    seconds(100);
+    assertThat(member("1").metricsReads - own).isGreaterThanOrEqualTo(24);
+    assertThat(member("2").metricsReads - other).isLessThanOrEqualTo(2);
+
+    other = member("2").metricsReads;
+    member("2").backlog = 10;
+    clock.run(4 * SECOND);
+
+    assertThat(member("2").metricsReads - other).isGreaterThanOrEqualTo(3);
+  }
+
+  @Test
+  void reportsAStallFromBetweenTwoRareReadings() {
+    seconds(75);
+    member("2").stalledUnseen(1.5);
+    member("2").backlog = 10;
+    seconds(1);
+    member("2").backlog = 0;
+    seconds(10);
+
+    assertThat(found(10)).contains("m2 disk-stall");
+  }
+
+  @Test
   void shouldWakeFromItsQuietAtTheFirstLateAnswer() {
     seconds(60);
     assertThat(watch.quiet()).isTrue();

@@ -37,7 +37,7 @@ final class ServingCheck {
   private static final long WRITTEN_NANOS = 10 * Lookback.SECOND;
 
   /** The longest age of a proof. A sidecar polls other members rarely while all is quiet. */
-  private static final long PROVEN_NANOS = 40 * Lookback.SECOND;
+  private static final long PROVEN_NANOS = 60 * Lookback.SECOND;
 
   private ServingCheck() {}
 

@@ -269,6 +269,11 @@ public enum Cause implements Keyed {
     return felt == Felt.THROUGH_ALL;
   }
 
+  /** Returns whether it lasts until an operator changes the setup, however often it is measured. */
+  public boolean permanent() {
+    return this == VERSION_DEFECT || this == NOT_COMPACTED;
+  }
+
   /** The cause of this {@linkplain #key name}; empty if there is none. */
   public static Optional<Cause> of(String key) {
     return Arrays.stream(values()).filter(cause -> cause.key().equals(key)).findFirst();

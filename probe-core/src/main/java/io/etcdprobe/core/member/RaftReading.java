@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param unsafe whether its command line has {@code --unsafe-no-fsync}: confirmed writes are then
  *     not on its disk
  * @param walDir whether its command line has {@code --wal-dir}
+ * @param serverSeconds the member's clock when it responded, whole seconds since the epoch, rounded
+ *     down; null if unknown
  */
 public record RaftReading(
     String memberId,
@@ -31,7 +33,8 @@ public record RaftReading(
     Map<String, Long> match,
     @Nullable ElectionTiming timing,
     boolean unsafe,
-    boolean walDir) {
+    boolean walDir,
+    @Nullable Long serverSeconds) {
 
   /** Takes a copy of the map. */
   public RaftReading {
@@ -49,7 +52,7 @@ public record RaftReading(
       Map<String, Long> match,
       @Nullable ElectionTiming timing,
       boolean unsafe) {
-    this(memberId, term, commit, applied, leaderId, state, match, timing, unsafe, false);
+    this(memberId, term, commit, applied, leaderId, state, match, timing, unsafe, false, null);
   }
 
   /**
@@ -92,6 +95,12 @@ public record RaftReading(
 
   private static long index(double value) {
     return value > 0 ? (long) value : 0;
+  }
+
+  /** Returns the same state with the member's clock, in whole seconds since the epoch. */
+  public RaftReading at(long seconds) {
+    return new RaftReading(
+        memberId, term, commit, applied, leaderId, state, match, timing, unsafe, walDir, seconds);
   }
 
   /** Whether it leads. */

@@ -4,6 +4,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.window.ClusterWindow;
 import io.etcdprobe.core.window.FigureText;
@@ -12,6 +13,7 @@ import io.etcdprobe.core.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,14 +77,20 @@ final class ClockRule implements Rule {
     return suspicions;
   }
 
+  /** A sidecar rarely reads other members' metrics, so their Raft state stands in for those. */
   private static @Nullable Bounds bounds(MemberWindow member, ClusterWindow cluster) {
+    Bounds bounds = bounds(member.metrics(), MetricsReading::serverSeconds, cluster);
+    return bounds != null ? bounds : bounds(member.raft(), RaftReading::serverSeconds, cluster);
+  }
+
+  private static <T> @Nullable Bounds bounds(
+      List<ReadResult<T>> results, Function<T, @Nullable Long> clock, ClusterWindow cluster) {
     double least = Double.NEGATIVE_INFINITY;
     double most = Double.POSITIVE_INFINITY;
     int answers = 0;
-    for (ReadResult<MetricsReading> outcome :
-        Lookback.within(member.metrics(), cluster.nowNanos(), WINDOW_NANOS)) {
-      MetricsReading reading = outcome.answer();
-      Long seconds = reading == null ? null : reading.serverSeconds();
+    for (ReadResult<T> outcome : Lookback.within(results, cluster.nowNanos(), WINDOW_NANOS)) {
+      T reading = outcome.answer();
+      Long seconds = reading == null ? null : clock.apply(reading);
       if (seconds == null) {
         continue;
       }
@@ -108,7 +116,7 @@ final class ClockRule implements Rule {
                 + FigureText.seconds(Math.abs(apart))
                 + (apart > 0 ? " ahead of" : " behind")
                 + " the others'")
-        .evidence("clock_difference_seconds", apart, "Date of /metrics")
+        .evidence("clock_difference_seconds", apart, "HTTP Date header")
         .after(5 * Lookback.SECOND);
   }
 

@@ -20,6 +20,9 @@ public final class Lookback {
   /** The window for the usual duration of an event. */
   private static final long USUAL_NANOS = 120 * SECOND;
 
+  /** Longer than any interval of a member that is polled regularly. */
+  private static final long LONG_GAP_NANOS = 10 * SECOND;
+
   private static final int ENOUGH_USUAL = 10;
   private static final int QUICKER = 4;
 
@@ -215,7 +218,26 @@ public final class Lookback {
    */
   public static List<Step> slowSteps(
       MemberWindow member, String family, long now, long nanos, double limit) {
-    return steps(member, family, now, nanos, (before, after) -> after.slowSince(before, limit));
+    return steps(
+        member,
+        family,
+        now,
+        sinceGap(member.metrics(), now, nanos),
+        (before, after) -> after.slowSince(before, limit));
+  }
+
+  /**
+   * Extends a window to the start of a long gap between two readings that ends within it. Otherwise
+   * a stall of a member that was rarely polled until then would be in no window.
+   */
+  private static long sinceGap(List<ReadResult<MetricsReading>> pages, long now, long nanos) {
+    for (int i = pages.size() - 1; i > 0 && now - pages.get(i).endNanos() <= nanos; i--) {
+      long before = pages.get(i - 1).endNanos();
+      if (now - before > nanos && pages.get(i).startNanos() - before > LONG_GAP_NANOS) {
+        return now - before;
+      }
+    }
+    return nanos;
   }
 
   /**
