@@ -87,13 +87,13 @@ public record ClusterOptions(
           "canary-key",
           ValueType.text("KEY"),
           "etcd-probe/canary",
-          "key for test reads, and for test writes unless no-writes is set");
+          "key that test reads and test writes refer to; it is never created or changed");
   public static final Setting<Boolean> NO_WRITES =
       Setting.of(
           "no-writes",
           ValueType.SWITCH,
           "false",
-          "write nothing to etcd; then commit latency is not measured");
+          "send no test writes; then commit latency is not measured");
   public static final Setting<Boolean> NO_DISCOVER =
       Setting.of(
           "no-discover",

@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
       "Watches an etcd cluster and reports the member that endangers it, with the cause and"
           + " advice.",
       "",
-      "Needs no Prometheus. Writes one small key repeatedly; --no-writes turns that off.",
+      "Needs no Prometheus. Its test writes store nothing; --no-writes turns them off.",
       ""
     },
     footer = {
