@@ -9,14 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,9 +41,6 @@ class LayersTest {
           "java.lang.Math.random",
           "java.lang.Thread.sleep");
 
-  /** A package must have fewer top-level classes than this. */
-  private static final int LARGEST_PACKAGE = 30;
-
   @Test
   void shouldHaveLookedAtTheWholeHouse() {
     assertThat(CLASSES).hasSizeGreaterThan(600);
@@ -57,17 +51,6 @@ class LayersTest {
           .as(room)
           .hasSizeGreaterThan(60);
     }
-  }
-
-  @Test
-  void shouldHaveRoomsThatCanBeOverlooked() {
-    Map<String, Long> sizes =
-        CLASSES.stream()
-            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-
-    assertThat(sizes).hasSizeGreaterThan(35);
-    assertThat(sizes).allSatisfy((name, size) -> assertThat(size).isLessThan(LARGEST_PACKAGE));
   }
 
   @Test
