@@ -24,6 +24,7 @@ import io.etcdprobe.core.stall.StallOrigin;
 import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.core.timing.MemberTiming;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
+import io.etcdprobe.testing.RecordBuilder;
 import io.prometheus.client.exporter.common.TextFormat;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -152,26 +153,19 @@ final class SidecarPage implements AutoCloseable {
   }
 
   private static ClusterAvailability availability() {
-    return new ClusterAvailability(
-        true,
-        Stream.of("m1", "m2", "m3")
-            .map(
-                name ->
-                    new MemberAvailability(
-                        name,
-                        null,
-                        List.of(),
-                        false,
-                        name.equals("m1"),
-                        ServingState.SERVING,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null))
-            .toList(),
-        true,
-        List.of());
+    return RecordBuilder.of(ClusterAvailability.class)
+        .with("members", Stream.of("m1", "m2", "m3").map(SidecarPage::available).toList())
+        .with("alarmsSeen", true)
+        .build();
+  }
+
+  private static MemberAvailability available(String name) {
+    return RecordBuilder.of(MemberAvailability.class)
+        .with("name", name)
+        .with("leader", name.equals("m1"))
+        .with("service", new MemberAvailability.Service(ServingState.SERVING, Instant.EPOCH, null))
+        .with("links", new MemberAvailability.Links(2, 2, List.of(), Instant.EPOCH))
+        .build();
   }
 
   private static MemberReport member(String name, String role, double risk) {

@@ -56,7 +56,7 @@ class QuotaRuleTest {
             alarm -> {
               assertThat(alarm.member()).isEqualTo(Finding.CLUSTER);
               assertThat(alarm.text()).startsWith("the alarm NOSPACE is raised");
-              assertThat(alarm.evidence().getFirst().source()).isEqualTo("KV.Put");
+              assertThat(alarm.evidence().getFirst().source()).isEqualTo("KV.Txn");
             });
   }
 
