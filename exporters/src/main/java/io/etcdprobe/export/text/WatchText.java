@@ -70,6 +70,9 @@ public final class WatchText {
     for (Finding finding : report.findings()) {
       finding(finding);
     }
+    if (report.status() == WatchStatus.UNKNOWN && report.answering() > 0) {
+      page.text("Unknown: " + report.whyUnknown() + ".");
+    }
   }
 
   private String cluster() {

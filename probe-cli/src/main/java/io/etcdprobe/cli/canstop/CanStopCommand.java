@@ -51,7 +51,8 @@ import picocli.CommandLine.Spec;
       "",
       "  etcd-probe can-stop m2 --endpoints 10.0.0.1:2379 && ssh m2 reboot",
       "",
-      "Says yes only with proof. Takes 5 to 15 seconds. Only --hold stores anything in etcd.",
+      "Says yes only with proof. Usually takes 5 to 15 seconds. Only --hold stores anything in"
+          + " etcd.",
       ""
     },
     exitCodeList = {"0:yes", "2:no", "3:unknown, or wrong usage"})
@@ -135,6 +136,9 @@ public final class CanStopCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     StopSignals.handle(stop::countDown, () -> {});
+    if (member != null && member.isBlank()) {
+      throw new UsageException("MEMBER is empty; give the member's name, ID or URL");
+    }
     if (fleet != null) {
       refuseBeside("--fleet", OF_FLEETS);
       return list(FleetAnswers.of(fleet, purpose(), stop));

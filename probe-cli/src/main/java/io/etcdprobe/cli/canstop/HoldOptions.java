@@ -24,7 +24,8 @@ final class HoldOptions {
       paramLabel = "TIME",
       converter = DurationText.class,
       description =
-          "after a yes, refuse stops of all other members for this time, or until --release")
+          "after a yes, refuse stops of all other members for this time (30s to 1d), or until"
+              + " --release")
   private @Nullable Duration time;
 
   @Option(names = "--release", description = "release the hold, once the member is back")

@@ -138,6 +138,14 @@ class CanStopTest {
   }
 
   @Test
+  void rejectsAnEmptyMemberName() {
+    Result result = ProbeProcess.inside("can-stop", "");
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("MEMBER is empty");
+  }
+
+  @Test
   void needsTheMembersNameForARemoteEndpoint() {
     Result result = ProbeProcess.inside("can-stop", "--endpoints=etcd.invalid:2379");
 

@@ -129,8 +129,11 @@ public record MemberAvailability(
     return votes() && (impairment == null || !impairment.severe());
   }
 
-  /** Returns the names of members, separated by commas. */
+  /** Returns the sorted names of members, separated by commas. */
   static String names(List<MemberAvailability> members) {
-    return members.stream().map(MemberAvailability::name).collect(Collectors.joining(", "));
+    return members.stream()
+        .map(MemberAvailability::name)
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 }

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.window.ClusterWindow;
 import io.etcdprobe.core.window.Lookback;
@@ -23,6 +24,8 @@ public final class ClusterReport {
 
   /** A few requests also fail in an ordinary election. */
   private static final int FAILURES = 3;
+
+  private static final int RECENT = 10;
 
   private ClusterReport() {}
 
@@ -54,7 +57,7 @@ public final class ClusterReport {
       members.add(report);
       answered |= report.reachable();
       overGrpc |= report.reachable() && answersGrpc(member);
-      unproven |= report.reachable() && report.note() == null && testsFail(member);
+      unproven |= report.reachable() && !explained(member, findings) && testsFail(member);
       StatusReading status = Lookback.last(member.status());
       cluster = status != null ? status.clusterId() : cluster;
     }
@@ -107,12 +110,28 @@ public final class ClusterReport {
         .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
   }
 
-  /** Returns whether the latest test writes or reads through a voter all failed. */
+  /**
+   * Returns whether a finding, such as a defragmentation, may explain a member's failed requests.
+   */
+  private static boolean explained(MemberWindow member, List<Finding> findings) {
+    return findings.stream()
+        .anyMatch(
+            finding -> finding.member().equals(member.name()) && !finding.cause().permanent());
+  }
+
+  /** Returns whether the latest test writes or reads through a voter keep failing. */
   private static boolean testsFail(MemberWindow member) {
     return !member.learner()
         && Stream.of(member.canary().puts(), member.canary().linearizable())
-            .filter(results -> !results.isEmpty())
-            .anyMatch(results -> Lookback.failures(results) >= Math.min(FAILURES, results.size()));
+            .anyMatch(ClusterReport::keepFailing);
+  }
+
+  /** Returns whether the latest request failed, and either several recent ones or all did. */
+  private static boolean keepFailing(List<ReadResult<Long>> results) {
+    List<ReadResult<Long>> recent =
+        results.subList(Math.max(0, results.size() - RECENT), results.size());
+    long failed = recent.stream().filter(result -> !result.ok()).count();
+    return Lookback.failures(recent) > 0 && failed >= Math.min(FAILURES, recent.size());
   }
 
   /**

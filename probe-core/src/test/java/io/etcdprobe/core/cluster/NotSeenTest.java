@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -15,6 +16,7 @@ import io.etcdprobe.core.timing.MemberTiming;
 import io.etcdprobe.core.window.ClusterWindow;
 import io.etcdprobe.core.window.Inspection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +192,27 @@ class NotSeenTest {
 
     assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
     assertThat(report.whyUnknown()).isEqualTo("test writes through m1 fail (no answer in time)");
+  }
+
+  @Test
+  void isUnknownIfTestRequestsKeepFailingBesideAnUnrelatedNotice() {
+    ClusterWindow cluster = Samples.cluster(Samples.leader().hanging(2).healthy(1).hanging(1));
+    List<Finding> notice =
+        List.of(
+            new Finding(
+                "m1", Cause.VERSION_DEFECT, Severity.INFO, Instant.EPOCH, "", List.of(), ""));
+
+    WatchReport report =
+        ClusterReport.of(
+            cluster,
+            List.of(),
+            List.of(),
+            notice,
+            5,
+            0,
+            AvailabilityFacts.of(cluster, null, notice, Inspection.NONE));
+
+    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
   }
 
   @Test
