@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.fleet;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -251,7 +252,10 @@ class FleetTest {
     fleet.follow(Stream.of(Fault.values()).map(fault -> plan(fault.name())).toList());
     Map<Fault, Watch> watches = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
-      watches.put(fault, LoneWatch.start(clock, plan("own-" + fault).endpoints(), this::source));
+      // A sidecar relies on the other members' own sidecars, so this one is on the faulty member.
+      List<URI> endpoints = new ArrayList<>(plan("own-" + fault).endpoints());
+      Collections.rotate(endpoints, 1 - Integer.parseInt(fault.member));
+      watches.put(fault, LoneWatch.start(clock, endpoints, this::source));
     }
     for (int passed = 0; passed < 48; passed += 4) {
       seconds(4);

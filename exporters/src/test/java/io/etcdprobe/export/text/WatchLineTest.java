@@ -149,7 +149,7 @@ class WatchLineTest {
   @Test
   void shouldSayWhenTheClusterIsOutOfSight() {
     assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.blind()))
-        .contains(AT + "unknown: no member answers any more");
+        .contains(AT + "unknown: no member answers");
     assertThat(WatchLine.changes(WatchReports.blind(), WatchReports.healthy()))
         .contains(AT + "ok: members answer again");
   }
