@@ -224,6 +224,7 @@ public final class WatchCommand extends ProbeCommand {
         WatchReport last = follow(watch, users, output);
         if (once) {
           checkComplete(last);
+          checkWritten(last, options.canary().written());
         }
         deadline.answer(ExitStatus.of(last.status()));
         output.end(last);
@@ -257,6 +258,18 @@ public final class WatchCommand extends ProbeCommand {
             "no verdict: %s was added and has not started yet; give a longer --for"
                 .formatted(member.name()));
       }
+    }
+  }
+
+  /** Refuses an OK while the first test writes are still under way. They may hang. */
+  static void checkWritten(WatchReport report, boolean written) throws ProbeException {
+    if (written
+        && report.status() == WatchStatus.OK
+        && report.members().stream()
+            .noneMatch(
+                member ->
+                    member.latency().containsKey("put") || member.troubles().containsKey("put"))) {
+      throw new ProbeException("no verdict: no test write has finished yet; give a longer --for");
     }
   }
 

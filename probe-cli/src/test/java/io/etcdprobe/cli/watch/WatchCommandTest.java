@@ -30,6 +30,15 @@ class WatchCommandTest {
         .doesNotThrowAnyException();
   }
 
+  @Test
+  void doesNotSayOkBeforeATestWriteHasFinished() {
+    WatchReport unwritten = report(WatchStatus.OK, Kind.NOT_GIVEN, false);
+
+    assertThatThrownBy(() -> WatchCommand.checkWritten(unwritten, true))
+        .hasMessageContaining("no test write has finished yet");
+    assertThatCode(() -> WatchCommand.checkWritten(unwritten, false)).doesNotThrowAnyException();
+  }
+
   private static WatchReport report(WatchStatus status, Kind kind, boolean learner) {
     return new WatchReport(
         Instant.EPOCH,

@@ -184,8 +184,11 @@ class WatchTest {
 
       List<String> writing = new ArrayList<>(List.of(common));
       writing.add(cluster.url(0));
-      assertThat(ProbeProcess.inside(writing.toArray(String[]::new)).status()).isZero();
-      assertThat(keys(cluster)).isEqualTo("1");
+      Result written = ProbeProcess.inside(writing.toArray(String[]::new));
+      assertThat(written.status()).isZero();
+      assertThat(new ObjectMapper().readTree(written.out()).at("/members/0/latency/put").asLong())
+          .isPositive();
+      assertThat(keys(cluster)).as("test writes store nothing").isEqualTo("0");
     }
   }
 
