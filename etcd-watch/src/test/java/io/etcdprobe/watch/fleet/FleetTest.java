@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.fleet;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -25,6 +24,7 @@ import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
