@@ -1,9 +1,9 @@
 package io.etcdprobe.export;
 
-import io.etcdprobe.core.compare.Comparison;
-import io.etcdprobe.core.compare.DiskComparison;
-import io.etcdprobe.core.compare.IncomparableException;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.compare.Comparison;
+import io.etcdprobe.core.disk.compare.DiskComparison;
+import io.etcdprobe.core.disk.compare.IncomparableException;
 import java.util.List;
 
 /** Comparisons of the disks in {@link Reports}. */

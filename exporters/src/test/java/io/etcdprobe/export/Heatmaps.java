@@ -1,12 +1,12 @@
 package io.etcdprobe.export;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.heatmap.HeatmapRecorder;
-import io.etcdprobe.core.member.Buckets;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.member.Buckets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,10 @@
 package io.etcdprobe.export;
 
-import io.etcdprobe.core.availability.ClusterAvailability;
-import io.etcdprobe.core.availability.MemberAvailability;
-import io.etcdprobe.core.availability.ServingState;
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Evidence;
@@ -12,8 +14,6 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.core.timing.MemberTiming;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;

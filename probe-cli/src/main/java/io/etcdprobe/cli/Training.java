@@ -3,7 +3,7 @@ package io.etcdprobe.cli;
 import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.sidecar.Sidecar;
-import io.etcdprobe.export.http.HttpListener;
+import io.etcdprobe.export.server.HttpListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

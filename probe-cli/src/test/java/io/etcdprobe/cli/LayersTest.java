@@ -93,7 +93,7 @@ class LayersTest {
         .that()
         .resideInAPackage("io.etcdprobe.core..")
         .and()
-        .resideOutsideOfPackage("io.etcdprobe.core.pem..")
+        .resideOutsideOfPackage("io.etcdprobe.core.common.pem..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("java.security..")
@@ -125,10 +125,10 @@ class LayersTest {
   @Test
   void shouldLetAPageComeFromAnywhere() {
     arrow(
-            "io.etcdprobe.watch.parse..",
-            "io.etcdprobe.watch.http..",
-            "io.etcdprobe.watch.grpc..",
-            "io.etcdprobe.watch.access..",
+            "io.etcdprobe.watch.client.parse..",
+            "io.etcdprobe.watch.client.http..",
+            "io.etcdprobe.watch.client.grpc..",
+            "io.etcdprobe.watch.client.access..",
             "java.net..",
             "java.nio.channels..")
         .check(CLASSES);
@@ -136,9 +136,12 @@ class LayersTest {
 
   @Test
   void shouldKeepWhatARuleReadsApartFromTheRules() {
-    arrow("io.etcdprobe.core.window..", "io.etcdprobe.core.rule..", "io.etcdprobe.core.cluster..")
+    arrow(
+            "io.etcdprobe.core.watch.window..",
+            "io.etcdprobe.core.watch.rule..",
+            "io.etcdprobe.core.watch.judge..")
         .check(CLASSES);
-    arrow("io.etcdprobe.core.rule..", "io.etcdprobe.core.cluster..").check(CLASSES);
+    arrow("io.etcdprobe.core.watch.rule..", "io.etcdprobe.core.watch.judge..").check(CLASSES);
   }
 
   @ParameterizedTest

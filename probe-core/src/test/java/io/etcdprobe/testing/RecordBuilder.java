@@ -1,8 +1,8 @@
 package io.etcdprobe.testing;
 
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.core.timing.MemberTiming;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.HostLoad;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.Lookup;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.path.PortCheck;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.Lookup;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.core.preflight.PortCheck;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.ConnectionFailureText;
 import io.etcdprobe.watch.preflight.wire.Message;

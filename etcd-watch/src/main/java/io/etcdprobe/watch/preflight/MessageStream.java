@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.StreamTrace;
-import io.etcdprobe.core.path.Ticks;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.StreamTrace;
+import io.etcdprobe.core.preflight.Ticks;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.ConnectionFailureText;
 import java.io.BufferedInputStream;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.PathMtu;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.PathMtu;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.Datagram;
 import io.etcdprobe.watch.preflight.wire.Datagram.Kind;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.Lookup;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.Lookup;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.Callable;

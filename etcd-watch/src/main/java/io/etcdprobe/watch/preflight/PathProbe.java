@@ -1,14 +1,14 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.path.Lookup;
-import io.etcdprobe.core.path.PathMtu;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.path.PortCheck;
-import io.etcdprobe.core.path.StreamTrace;
-import io.etcdprobe.core.path.Transfer;
-import io.etcdprobe.core.path.UdpTrace;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.core.preflight.Lookup;
+import io.etcdprobe.core.preflight.PathMtu;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.core.preflight.PortCheck;
+import io.etcdprobe.core.preflight.StreamTrace;
+import io.etcdprobe.core.preflight.Transfer;
+import io.etcdprobe.core.preflight.UdpTrace;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.ConnectionFailureText;
 import io.etcdprobe.watch.preflight.wire.Message;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.timing.NanoClock;
 
 /**
  * Measures pauses of this process while a path is probed: the wake-up delays of a thread that

@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.watch.access.NameService;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.preflight.wire.PreflightException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.core.preflight.PathRecord;
 import io.etcdprobe.watch.preflight.wire.Message;
 import io.etcdprobe.watch.preflight.wire.Token;
 import java.io.IOException;

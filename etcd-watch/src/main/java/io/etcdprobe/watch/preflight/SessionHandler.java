@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.preflight.HostLoad;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.Message;
 import io.etcdprobe.watch.preflight.wire.PreflightException;

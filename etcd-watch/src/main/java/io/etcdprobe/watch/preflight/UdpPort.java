@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.preflight;
 
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.watch.preflight.wire.DatagramCodec;
 import java.io.IOException;
 import java.net.Inet6Address;

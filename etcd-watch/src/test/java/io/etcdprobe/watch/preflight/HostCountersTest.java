@@ -3,7 +3,7 @@ package io.etcdprobe.watch.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.etcdprobe.core.path.HostLoad;
+import io.etcdprobe.core.preflight.HostLoad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

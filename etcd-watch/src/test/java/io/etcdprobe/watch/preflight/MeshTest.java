@@ -2,8 +2,8 @@ package io.etcdprobe.watch.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.watch.access.NameService;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.preflight.wire.PreflightException;
 import io.etcdprobe.watch.preflight.wire.Token;
 import java.net.InetSocketAddress;

@@ -3,10 +3,10 @@ package io.etcdprobe.watch.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.path.PathMtu;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.path.UdpTrace;
-import io.etcdprobe.watch.access.NameService;
+import io.etcdprobe.core.preflight.PathMtu;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.core.preflight.UdpTrace;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.preflight.wire.AuthenticatedConnection;
 import io.etcdprobe.watch.preflight.wire.Datagram;
 import io.etcdprobe.watch.preflight.wire.Datagram.Kind;

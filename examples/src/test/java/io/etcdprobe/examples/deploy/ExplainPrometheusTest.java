@@ -3,13 +3,13 @@ package io.etcdprobe.examples.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Explanation.Status;
-import io.etcdprobe.core.incident.Incident.Culprit;
 import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.watch.history.HistoryReader;
-import io.etcdprobe.watch.parse.SourceException;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.explain.log.HistoryReader;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class ExplainPrometheusTest {
                 (begin + SECONDS) * 1_000_000_000L,
                 null));
     reader.read(
-        new io.etcdprobe.watch.prometheus.PrometheusServer(
+        new io.etcdprobe.watch.explain.metrics.PrometheusServer(
             URI.create(url),
             SSLContext.getDefault(),
             Map.of(),

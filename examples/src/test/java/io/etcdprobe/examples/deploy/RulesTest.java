@@ -189,7 +189,7 @@ class RulesTest {
       String page =
           Files.readString(
               Path.of(
-                  "../etcd-watch/src/test/resources/io/etcdprobe/watch/parse",
+                  "../etcd-watch/src/test/resources/io/etcdprobe/watch/client/parse",
                   version,
                   "metrics-leader.txt"));
       for (JsonNode rule : Rules.in(Rules.ETCD)) {

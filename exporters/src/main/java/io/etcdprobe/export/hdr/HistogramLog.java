@@ -1,7 +1,7 @@
 package io.etcdprobe.export.hdr;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskObserver;
-import io.etcdprobe.core.latency.Phase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

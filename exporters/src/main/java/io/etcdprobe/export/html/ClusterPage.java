@@ -2,8 +2,8 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.heatmap.Heatmap;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
 import java.util.List;
 
 /** The low-rate probe's latencies, with the limits of the cluster's timing. */

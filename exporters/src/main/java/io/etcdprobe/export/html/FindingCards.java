@@ -1,10 +1,10 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
 import java.util.Locale;

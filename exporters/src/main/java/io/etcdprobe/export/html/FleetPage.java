@@ -1,11 +1,11 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.fleet.FleetReport;
-import io.etcdprobe.core.usage.UsageText;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.text.Quantity;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.heatmap.FindingTimes;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.latency.LatencyText;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.watch.heatmap.FindingTimes;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
 import java.util.List;
 
 /** What the colours, lines and numbers of a heat map mean, and what was measured. */

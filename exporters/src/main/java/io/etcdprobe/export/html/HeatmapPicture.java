@@ -1,10 +1,10 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.heatmap.FindingTimes;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.heatmap.Heatmap.Column;
-import io.etcdprobe.core.heatmap.HeatmapSummary;
-import io.etcdprobe.core.latency.LatencyText;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.watch.heatmap.FindingTimes;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.heatmap.HeatmapSummary;
 import io.etcdprobe.export.html.Plot.Anchor;
 import io.etcdprobe.export.html.Plot.Spot;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.disk.TargetWarning;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.HostReading;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.sidecar.SelfReading;
-import io.etcdprobe.core.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.core.watch.sidecar.SelfReading;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
 import java.time.Instant;

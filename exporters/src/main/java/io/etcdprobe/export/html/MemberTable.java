@@ -1,11 +1,11 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.PeersReport;
-import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.stall.Stall;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.util.List;
 
 /** Single stalls: time, length, effect on a cluster, and origin. */

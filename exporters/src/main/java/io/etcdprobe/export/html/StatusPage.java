@@ -1,8 +1,8 @@
 package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
 import java.time.Instant;

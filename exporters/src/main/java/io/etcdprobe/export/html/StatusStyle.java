@@ -1,8 +1,8 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.limit.Status;
 
 /** Colour, sign and word of each status. Colour is never the only sign. */
 public enum StatusStyle {

@@ -1,7 +1,7 @@
 package io.etcdprobe.export.ioping;
 
-import io.etcdprobe.core.ioping.RequestStatistics;
-import io.etcdprobe.core.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.disk.ioping.RequestStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -26,7 +26,7 @@ record Document(JsonGenerator generator) {
    *
    * @param indented whether it has several lines
    * @param schema the name of its format
-   * @param members values as {@link io.etcdprobe.core.json.JsonType} makes them
+   * @param members values as {@link io.etcdprobe.core.common.json.JsonType} makes them
    * @throws IOException if the stream cannot be written
    */
   static void write(OutputStream out, boolean indented, String schema, Map<String, ?> members)

@@ -95,7 +95,7 @@ public final class ResultObject {
     };
   }
 
-  /** The object as {@link io.etcdprobe.core.json.JsonType} reads it. */
+  /** The object as {@link io.etcdprobe.core.common.json.JsonType} reads it. */
   Map<?, ?> members() {
     return members;
   }

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.monitor;
 
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.path.PreflightReport;
+import io.etcdprobe.core.preflight.PreflightReport;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.limit.Status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

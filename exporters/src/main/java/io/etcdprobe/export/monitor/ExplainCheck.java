@@ -1,9 +1,9 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Blame;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Explanation.Blame;
-import io.etcdprobe.core.incident.Incident;
 import io.etcdprobe.export.text.IncidentSummary;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.etcdprobe.export.monitor;
 
-import io.etcdprobe.core.limit.Limits;
+import io.etcdprobe.core.common.limit.Limits;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.path.DatagramResult;
-import io.etcdprobe.core.path.PathCheck;
-import io.etcdprobe.core.path.PathResult;
-import io.etcdprobe.core.path.PreflightReport;
+import io.etcdprobe.core.preflight.DatagramResult;
+import io.etcdprobe.core.preflight.PathCheck;
+import io.etcdprobe.core.preflight.PathResult;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -2,9 +2,9 @@ package io.etcdprobe.export.prometheus;
 
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.fleet.FleetReport;
-import io.etcdprobe.core.sidecar.SelfReading;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.util.List;
 
 /** The three histograms of the probe, in the buckets for one timing. */

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.prometheus;
 
 import io.etcdprobe.core.finding.PeersReport;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.HostReading;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.sidecar.SelfReading;
+import io.etcdprobe.core.watch.sidecar.SelfReading;
 
 /** Converts etcd-probe's resource usage into series. */
 record SelfSeries(MetricFamilies families) {

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.sidecar.SidecarReport;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.etcdprobe.export.prometheus;
 
 import static java.util.Objects.requireNonNull;
 
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;

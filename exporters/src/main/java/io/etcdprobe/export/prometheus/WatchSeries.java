@@ -1,8 +1,8 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.availability.StopJudge;
-import io.etcdprobe.core.availability.StopPurpose;
-import io.etcdprobe.core.availability.StopVerdict;
+import io.etcdprobe.core.canstop.StopJudge;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;

@@ -1,15 +1,15 @@
 package io.etcdprobe.export.report;
 
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.path.PreflightReport;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.text.Quantity;
 import java.math.BigDecimal;

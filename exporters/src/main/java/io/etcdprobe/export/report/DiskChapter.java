@@ -1,5 +1,9 @@
 package io.etcdprobe.export.report;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
@@ -7,11 +11,7 @@ import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.stall.Stall;
+import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.export.html.FactList;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.StallTable;

@@ -1,16 +1,16 @@
 package io.etcdprobe.export.report;
 
-import io.etcdprobe.core.incident.Event;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Explanation.Status;
-import io.etcdprobe.core.incident.Incident;
-import io.etcdprobe.core.incident.Incident.Culprit;
-import io.etcdprobe.core.incident.LeaderOutage;
-import io.etcdprobe.core.incident.MemberCoverage;
-import io.etcdprobe.core.incident.Suspect;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.source.SourceFacts;
-import io.etcdprobe.core.source.TimeRange;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.source.TimeRange;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.json.DocumentType;

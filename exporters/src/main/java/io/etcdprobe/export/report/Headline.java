@@ -1,6 +1,6 @@
 package io.etcdprobe.export.report;
 
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.export.html.StatusStyle;
 import java.time.Instant;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.etcdprobe.export.report;
 
-import io.etcdprobe.core.heatmap.FindingTimes;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.heatmap.Heatmap.Column;
-import io.etcdprobe.core.heatmap.HeatmapSummary;
+import io.etcdprobe.core.watch.heatmap.FindingTimes;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.heatmap.HeatmapSummary;
 import io.etcdprobe.export.html.HeatmapPicture;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.StatusStyle;

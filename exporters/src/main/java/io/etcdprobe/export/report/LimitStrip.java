@@ -1,7 +1,7 @@
 package io.etcdprobe.export.report;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.disk.Reason.Decision;
-import io.etcdprobe.core.latency.LatencyText;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.Plot;
 import io.etcdprobe.export.html.Plot.Anchor;

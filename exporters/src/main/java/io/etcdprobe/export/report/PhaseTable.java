@@ -1,9 +1,9 @@
 package io.etcdprobe.export.report;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.latency.Phase;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;

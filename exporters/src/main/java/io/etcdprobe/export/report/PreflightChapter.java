@@ -1,11 +1,11 @@
 package io.etcdprobe.export.report;
 
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.path.PathCheck;
-import io.etcdprobe.core.path.PathResult;
-import io.etcdprobe.core.path.PathTimingAdvice;
-import io.etcdprobe.core.path.PreflightReport;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.preflight.PathCheck;
+import io.etcdprobe.core.preflight.PathResult;
+import io.etcdprobe.core.preflight.PathTimingAdvice;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.json.DocumentType;

@@ -1,14 +1,14 @@
 package io.etcdprobe.export.report;
 
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.RunTimeline;
 import io.etcdprobe.core.disk.RunTimeline.Latencies;
 import io.etcdprobe.core.disk.RunTimeline.Point;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.stall.Stall;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.export.html.Html;
 import io.etcdprobe.export.html.Plot;
 import io.etcdprobe.export.html.Plot.Anchor;

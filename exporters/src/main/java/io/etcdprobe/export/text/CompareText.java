@@ -1,10 +1,10 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.compare.ComparedRun;
-import io.etcdprobe.core.compare.Comparison;
-import io.etcdprobe.core.compare.Pair;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.compare.ComparedRun;
+import io.etcdprobe.core.disk.compare.Comparison;
+import io.etcdprobe.core.disk.compare.Pair;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

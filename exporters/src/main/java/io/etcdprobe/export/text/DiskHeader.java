@@ -1,12 +1,12 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.timing.ElectionTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Explanation.Blame;
-import io.etcdprobe.core.incident.Incident;
-import io.etcdprobe.core.incident.MemberCoverage;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.source.ProcessTotals;
-import io.etcdprobe.core.source.SourceFacts;
-import io.etcdprobe.core.source.UnreadMember;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Blame;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.source.ProcessTotals;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.source.UnreadMember;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;

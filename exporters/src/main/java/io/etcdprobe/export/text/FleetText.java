@@ -1,11 +1,11 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.fleet.FleetReport;
-import io.etcdprobe.core.usage.UsageText;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.forecast.PerDay;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.disk.forecast.PerDay;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Blame;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.incident.Event;
-import io.etcdprobe.core.incident.EventType;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Explanation.Blame;
-import io.etcdprobe.core.incident.Incident;
-import io.etcdprobe.core.incident.Incident.Culprit;
-import io.etcdprobe.core.incident.Incident.Impact;
-import io.etcdprobe.core.incident.LeaderOutage;
-import io.etcdprobe.core.latency.LatencyText;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.incident.Event;
-import io.etcdprobe.core.incident.EventText;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.incident.Incident;
-import io.etcdprobe.core.incident.Incident.Culprit;
-import io.etcdprobe.core.incident.LeaderOutage;
-import io.etcdprobe.core.incident.Suspect;
-import io.etcdprobe.core.source.LineOrder;
-import io.etcdprobe.core.source.UnreadMember;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventText;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.source.LineOrder;
+import io.etcdprobe.core.explain.source.UnreadMember;
 import java.util.List;
 
 /** One incident at length: its culprit, the evidence, and its course. */

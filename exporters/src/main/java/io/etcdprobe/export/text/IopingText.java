@@ -1,12 +1,12 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.ioping.Operation;
-import io.etcdprobe.core.ioping.Request;
-import io.etcdprobe.core.ioping.RequestObserver;
-import io.etcdprobe.core.ioping.RequestReport;
-import io.etcdprobe.core.ioping.RequestStatistics;
-import io.etcdprobe.core.ioping.RequestTarget;
-import io.etcdprobe.core.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.disk.ioping.Operation;
+import io.etcdprobe.core.disk.ioping.Request;
+import io.etcdprobe.core.disk.ioping.RequestObserver;
+import io.etcdprobe.core.disk.ioping.RequestReport;
+import io.etcdprobe.core.disk.ioping.RequestStatistics;
+import io.etcdprobe.core.disk.ioping.RequestTarget;
 import io.etcdprobe.export.ioping.IopingQuantity;
 import io.etcdprobe.export.ioping.IopingRaw;
 import java.io.Flushable;

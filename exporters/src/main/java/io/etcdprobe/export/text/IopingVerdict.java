@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.ioping.Spike;
-import io.etcdprobe.core.ioping.SpikeVerdict;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.stall.StallOrigin;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.ioping.Spike;
+import io.etcdprobe.core.disk.ioping.SpikeVerdict;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;

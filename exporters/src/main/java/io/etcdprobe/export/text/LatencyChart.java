@@ -1,7 +1,7 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

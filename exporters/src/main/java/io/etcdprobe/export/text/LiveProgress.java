@@ -1,8 +1,8 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
-import io.etcdprobe.core.latency.LatencyText;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

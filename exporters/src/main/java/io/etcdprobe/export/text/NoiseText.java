@@ -1,8 +1,8 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise;
-import io.etcdprobe.core.latency.LatencyText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

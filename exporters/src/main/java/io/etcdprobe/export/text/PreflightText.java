@@ -1,13 +1,13 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.path.MeshGroups;
-import io.etcdprobe.core.path.PairedDifference;
-import io.etcdprobe.core.path.PathCheck;
-import io.etcdprobe.core.path.PathResult;
-import io.etcdprobe.core.path.PreflightReport;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.preflight.MeshGroups;
+import io.etcdprobe.core.preflight.PairedDifference;
+import io.etcdprobe.core.preflight.PathCheck;
+import io.etcdprobe.core.preflight.PathResult;
+import io.etcdprobe.core.preflight.PreflightReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.latency.LatencyText;
+import io.etcdprobe.core.common.latency.LatencyText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

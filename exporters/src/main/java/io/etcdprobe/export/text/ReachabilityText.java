@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.timing.MemberTiming;
 
 /** The number of members that answer, as text for all outputs for people. */
 public final class ReachabilityText {

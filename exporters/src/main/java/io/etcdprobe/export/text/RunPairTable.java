@@ -1,10 +1,10 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.compare.ComparedQuantity;
-import io.etcdprobe.core.compare.ComparedRun;
-import io.etcdprobe.core.compare.ComparisonOutcome;
-import io.etcdprobe.core.compare.Difference;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.compare.ComparedQuantity;
+import io.etcdprobe.core.disk.compare.ComparedRun;
+import io.etcdprobe.core.disk.compare.ComparisonOutcome;
+import io.etcdprobe.core.disk.compare.Difference;
 import java.util.List;
 
 /** Two runs, figure by figure. A narrow page has the ratio and the outcome only. */

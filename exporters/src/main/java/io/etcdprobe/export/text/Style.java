@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.limit.Status;
 
 /**
  * Colours, characters and width of text.

@@ -1,8 +1,8 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.incident.Event;
-import io.etcdprobe.core.source.LineOrder;
-import io.etcdprobe.core.source.TimeRange;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.source.LineOrder;
+import io.etcdprobe.core.explain.source.TimeRange;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;

@@ -1,7 +1,7 @@
 package io.etcdprobe.export.text;
 
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.fleet.FleetReport;
+import io.etcdprobe.core.watch.fleet.FleetReport;
 import java.io.PrintStream;
 import java.time.ZoneId;
 import java.util.ArrayList;

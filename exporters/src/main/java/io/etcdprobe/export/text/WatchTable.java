@@ -1,11 +1,11 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.latency.LatencyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

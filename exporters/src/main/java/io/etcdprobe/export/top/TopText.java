@@ -1,12 +1,12 @@
 package io.etcdprobe.export.top;
 
-import io.etcdprobe.core.keys.DatabaseGrowth;
-import io.etcdprobe.core.keys.KeyActivity;
-import io.etcdprobe.core.keys.KeyGroup;
-import io.etcdprobe.core.keys.RaftTraffic;
-import io.etcdprobe.core.keys.TopReport;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
+import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.attribution.keys.RaftTraffic;
+import io.etcdprobe.core.attribution.keys.TopReport;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.text.Quantity;
 import java.io.PrintStream;
 import java.util.Locale;

@@ -3,8 +3,8 @@ package io.etcdprobe.export.hdr;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.export.SidecarReports;
-import io.etcdprobe.export.http.HttpListener;
-import io.etcdprobe.export.http.Listeners;
+import io.etcdprobe.export.server.HttpListener;
+import io.etcdprobe.export.server.Listeners;
 import io.etcdprobe.testing.FullTier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;

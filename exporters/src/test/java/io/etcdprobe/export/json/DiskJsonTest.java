@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.Phase;
 import io.etcdprobe.export.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.path.PathCheck;
-import io.etcdprobe.core.path.PreflightReport;
+import io.etcdprobe.core.preflight.PathCheck;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.Preflights;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -100,7 +100,10 @@ final class RecordDocs {
       return null;
     }
 
-    /** A method without parameters may be {@linkplain io.etcdprobe.core.json.Derived derived}. */
+    /**
+     * A method without parameters may be {@linkplain io.etcdprobe.core.common.json.Derived
+     * derived}.
+     */
     @Override
     public Void visitMethod(MethodTree method, Void nothing) {
       DocCommentTree comment = trees.getDocCommentTree(getCurrentPath());

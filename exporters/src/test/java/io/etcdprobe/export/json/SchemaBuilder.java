@@ -1,11 +1,11 @@
 package io.etcdprobe.export.json;
 
-import io.etcdprobe.core.json.Columns;
-import io.etcdprobe.core.json.Field;
-import io.etcdprobe.core.json.JsonType;
-import io.etcdprobe.core.json.Keyed;
-import io.etcdprobe.core.json.RecordType;
-import io.etcdprobe.core.json.Scalar;
+import io.etcdprobe.core.common.json.Columns;
+import io.etcdprobe.core.common.json.Field;
+import io.etcdprobe.core.common.json.JsonType;
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.RecordType;
+import io.etcdprobe.core.common.json.Scalar;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package io.etcdprobe.export.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.etcdprobe.core.sidecar.SidecarReport;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.SidecarReports;
 import java.io.File;
 import java.io.IOException;

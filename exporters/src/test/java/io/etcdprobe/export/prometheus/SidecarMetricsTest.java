@@ -2,12 +2,12 @@ package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.SidecarReport;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.compare.Comparison;
+import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.export.Comparisons;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,11 +2,11 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.LatencyRecorder;
 import io.etcdprobe.export.Reports;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.export.Explanations;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.fleet.FleetReport;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.FleetReports;
 import java.time.ZoneOffset;
 import java.util.List;

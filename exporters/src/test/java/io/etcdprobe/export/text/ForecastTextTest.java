@@ -2,11 +2,11 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.forecast.StallForecaster;
-import io.etcdprobe.core.forecast.StallHistory;
-import io.etcdprobe.core.forecast.StallHistory.Spell;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.disk.forecast.StallForecaster;
+import io.etcdprobe.core.disk.forecast.StallHistory;
+import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

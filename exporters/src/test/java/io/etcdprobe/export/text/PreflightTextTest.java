@@ -2,7 +2,7 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.path.PreflightReport;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.Preflights;
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package io.etcdprobe.export.top;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.json.Tool;
-import io.etcdprobe.core.keys.DatabaseGrowth;
-import io.etcdprobe.core.keys.KeyActivity;
-import io.etcdprobe.core.keys.KeyGroup;
-import io.etcdprobe.core.keys.RaftTraffic;
-import io.etcdprobe.core.keys.TopReport;
+import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
+import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.attribution.keys.RaftTraffic;
+import io.etcdprobe.core.attribution.keys.TopReport;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.ByteArrayOutputStream;

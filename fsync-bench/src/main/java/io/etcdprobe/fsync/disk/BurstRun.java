@@ -5,7 +5,7 @@ import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.WriteCounter;
-import io.etcdprobe.fsync.noise.SlowestOperations;
+import io.etcdprobe.fsync.host.noise.SlowestOperations;
 import io.etcdprobe.fsync.posix.PosixException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.fsync.bolt.Backend;
-import io.etcdprobe.fsync.bolt.CommitStream;
+import io.etcdprobe.fsync.pattern.bolt.Backend;
+import io.etcdprobe.fsync.pattern.bolt.CommitStream;
 import io.etcdprobe.fsync.posix.PosixException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;

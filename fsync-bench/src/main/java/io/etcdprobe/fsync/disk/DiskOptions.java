@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.timing.ElectionTiming;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

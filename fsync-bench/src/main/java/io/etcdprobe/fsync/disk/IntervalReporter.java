@@ -1,12 +1,12 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.RunTimeline;
 import io.etcdprobe.core.disk.RunTimeline.Latencies;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.fsync.noise.NoiseMonitor;
+import io.etcdprobe.fsync.host.noise.NoiseMonitor;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;

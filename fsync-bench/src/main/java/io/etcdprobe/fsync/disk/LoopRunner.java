@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
-import io.etcdprobe.fsync.noise.RunDelay;
+import io.etcdprobe.fsync.host.noise.RunDelay;
 import io.etcdprobe.fsync.posix.PosixException;
 import org.jspecify.annotations.Nullable;
 

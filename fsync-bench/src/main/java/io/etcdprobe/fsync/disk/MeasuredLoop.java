@@ -1,13 +1,13 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.timing.Schedule;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.WriteCounter;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.timing.Schedule;
-import io.etcdprobe.fsync.noise.SlowestOperations;
+import io.etcdprobe.fsync.host.noise.SlowestOperations;
+import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.Posix;
 import io.etcdprobe.fsync.posix.PosixException;
-import io.etcdprobe.fsync.wal.Wal;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 

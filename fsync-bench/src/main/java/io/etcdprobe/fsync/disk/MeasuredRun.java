@@ -1,14 +1,14 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress.Part;
 import io.etcdprobe.core.disk.RunTimeline;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.WriteCounter;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.fsync.noise.NoiseMonitor;
-import io.etcdprobe.fsync.noise.SlowestOperations;
+import io.etcdprobe.fsync.host.noise.NoiseMonitor;
+import io.etcdprobe.fsync.host.noise.SlowestOperations;
 import io.etcdprobe.fsync.posix.PosixException;
 import java.time.Duration;
 import java.time.Instant;

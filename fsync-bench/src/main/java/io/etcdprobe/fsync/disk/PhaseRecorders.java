@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.DependenceEstimator;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.latency.SampleDependence;
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.core.latency.DependenceEstimator;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.latency.SampleDependence;
 import java.util.EnumMap;
 import java.util.Map;
 import org.HdrHistogram.Histogram;

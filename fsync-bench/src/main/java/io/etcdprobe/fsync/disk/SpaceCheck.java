@@ -3,11 +3,11 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.facts.TargetInspector;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
 import io.etcdprobe.fsync.probe.SpaceGuard;
-import io.etcdprobe.fsync.wal.Wal;
 import io.etcdprobe.fsync.workspace.Workspace;
 
 /** Checks before the first write that the run does not fill the file system. */

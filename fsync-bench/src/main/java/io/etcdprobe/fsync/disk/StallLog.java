@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.forecast.StallHistory.Spell;
-import io.etcdprobe.core.latency.Phase;
+import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.fsync.pattern.wal.Preallocation;
+import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.OpenFlag;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.PosixFile;
-import io.etcdprobe.fsync.wal.Preallocation;
-import io.etcdprobe.fsync.wal.Wal;
 import io.etcdprobe.fsync.workspace.WorkDirectory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

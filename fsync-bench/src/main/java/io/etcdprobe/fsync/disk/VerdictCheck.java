@@ -1,12 +1,12 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.WriteCounter;
-import io.etcdprobe.core.forecast.StallHistory.Spell;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.fsync.noise.NoiseMonitor;
+import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
+import io.etcdprobe.fsync.host.noise.NoiseMonitor;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

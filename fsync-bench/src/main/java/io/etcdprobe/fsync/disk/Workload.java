@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.fsync.bolt.Backend;
-import io.etcdprobe.fsync.bolt.CommitStream;
+import io.etcdprobe.fsync.pattern.bolt.Backend;
+import io.etcdprobe.fsync.pattern.bolt.CommitStream;
+import io.etcdprobe.fsync.pattern.wal.Preallocation;
 import io.etcdprobe.fsync.posix.OpenFlag;
 import io.etcdprobe.fsync.posix.PosixException;
-import io.etcdprobe.fsync.wal.Preallocation;
 import io.etcdprobe.fsync.workspace.Workspace;
 import java.util.Set;
 import java.util.SplittableRandom;

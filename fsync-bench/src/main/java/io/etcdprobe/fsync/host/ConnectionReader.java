@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.core.sidecar.TcpConnection;
-import io.etcdprobe.core.sidecar.TcpConnection.Path;
-import io.etcdprobe.core.sidecar.TcpConnection.Receiving;
-import io.etcdprobe.core.sidecar.TcpConnection.Sending;
-import io.etcdprobe.core.sidecar.TcpConnection.State;
+import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.Path;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.Receiving;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.Sending;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.SocketDiag;
 import io.etcdprobe.fsync.posix.SocketDiag.Socket;

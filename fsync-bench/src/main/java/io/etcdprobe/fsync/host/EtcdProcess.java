@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.fsync.facts.SmallFile;
+import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

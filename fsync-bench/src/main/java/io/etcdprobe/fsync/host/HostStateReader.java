@@ -2,9 +2,9 @@ package io.etcdprobe.fsync.host;
 
 import io.etcdprobe.core.disk.FileSystemState;
 import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.sidecar.HostReading;
-import io.etcdprobe.fsync.facts.TargetInspector;
-import io.etcdprobe.fsync.noise.HostTotals;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.host.noise.HostTotals;
 import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.Volume;

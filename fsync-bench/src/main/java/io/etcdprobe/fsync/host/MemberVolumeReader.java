@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.core.sidecar.HostReading;
-import io.etcdprobe.core.sidecar.MemberVolumes;
-import io.etcdprobe.core.sidecar.MemberVolumes.Storage;
-import io.etcdprobe.fsync.facts.TargetInspector;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
-import io.etcdprobe.fsync.noise.HostTotals;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.host.noise.HostTotals;
 import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.Volume;
 import java.io.IOException;

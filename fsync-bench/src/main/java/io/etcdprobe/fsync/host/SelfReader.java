@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.core.sidecar.SelfReading;
-import io.etcdprobe.fsync.facts.SmallFile;
-import io.etcdprobe.fsync.noise.PauseWatch;
+import io.etcdprobe.core.watch.sidecar.SelfReading;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.noise.PauseWatch;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.Operation;
-import io.etcdprobe.core.ioping.RequestObserver;
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.disk.ioping.Operation;
+import io.etcdprobe.core.disk.ioping.RequestObserver;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.RequestFilter;
+import io.etcdprobe.core.disk.ioping.RequestFilter;
 import io.etcdprobe.fsync.posix.VectorRequest;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.RequestObserver;
-import io.etcdprobe.core.ioping.RequestReport;
-import io.etcdprobe.core.ioping.RequestTarget;
+import io.etcdprobe.core.disk.ioping.RequestObserver;
+import io.etcdprobe.core.disk.ioping.RequestReport;
+import io.etcdprobe.core.disk.ioping.RequestTarget;
 import io.etcdprobe.fsync.posix.AlignedMemory;
 import io.etcdprobe.fsync.posix.AsyncRequest;
 import io.etcdprobe.fsync.posix.Errno;

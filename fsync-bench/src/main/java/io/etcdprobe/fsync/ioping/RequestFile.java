@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.RequestTarget;
+import io.etcdprobe.core.disk.ioping.RequestTarget;
 import io.etcdprobe.fsync.posix.AlignedMemory;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.FileStatus;

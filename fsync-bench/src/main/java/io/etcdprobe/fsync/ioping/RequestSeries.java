@@ -1,13 +1,13 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.Notice;
-import io.etcdprobe.core.ioping.Operation;
-import io.etcdprobe.core.ioping.Request;
-import io.etcdprobe.core.ioping.RequestObserver;
-import io.etcdprobe.core.ioping.RequestStatistics;
-import io.etcdprobe.core.ioping.RequestTally;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.disk.ioping.Notice;
+import io.etcdprobe.core.disk.ioping.Operation;
+import io.etcdprobe.core.disk.ioping.Request;
+import io.etcdprobe.core.disk.ioping.RequestObserver;
+import io.etcdprobe.core.disk.ioping.RequestStatistics;
+import io.etcdprobe.core.disk.ioping.RequestTally;
 import io.etcdprobe.fsync.posix.AsyncRequest;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PlainRequest;

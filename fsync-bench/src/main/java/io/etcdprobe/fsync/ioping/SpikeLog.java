@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.ioping;
 
-import io.etcdprobe.core.ioping.Operation;
-import io.etcdprobe.core.ioping.Spike;
-import io.etcdprobe.core.ioping.SpikeVerdict;
-import io.etcdprobe.fsync.noise.NoiseMonitor;
+import io.etcdprobe.core.disk.ioping.Operation;
+import io.etcdprobe.core.disk.ioping.Spike;
+import io.etcdprobe.core.disk.ioping.SpikeVerdict;
+import io.etcdprobe.fsync.host.noise.NoiseMonitor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

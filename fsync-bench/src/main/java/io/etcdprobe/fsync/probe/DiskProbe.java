@@ -1,13 +1,13 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.noise.PauseWatch;
+import io.etcdprobe.fsync.host.noise.PauseWatch;
+import io.etcdprobe.fsync.pattern.wal.ProbeSegment;
 import io.etcdprobe.fsync.posix.Posix;
-import io.etcdprobe.fsync.wal.ProbeSegment;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.fsync.wal.ProbeSegment;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.fsync.pattern.wal.ProbeSegment;
 import java.nio.file.Path;
 import java.time.Duration;
 

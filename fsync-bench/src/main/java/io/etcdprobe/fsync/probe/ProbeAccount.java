@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.stall.Stall;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.probe;
 
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.pattern.wal.ProbeSegment;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
-import io.etcdprobe.fsync.wal.ProbeSegment;
 import io.etcdprobe.fsync.workspace.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.probe;
 
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.pattern.wal.RecordFile;
 import io.etcdprobe.fsync.posix.PosixException;
-import io.etcdprobe.fsync.wal.RecordFile;
 import org.jspecify.annotations.Nullable;
 
 /**

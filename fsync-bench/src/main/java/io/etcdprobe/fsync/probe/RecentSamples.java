@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.stall.Stall;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.fsync.pattern.wal.ProbeSegment;
+import io.etcdprobe.fsync.pattern.wal.RecordFile;
 import io.etcdprobe.fsync.posix.PosixException;
-import io.etcdprobe.fsync.wal.ProbeSegment;
-import io.etcdprobe.fsync.wal.RecordFile;
 import java.util.function.BooleanSupplier;
 
 /**

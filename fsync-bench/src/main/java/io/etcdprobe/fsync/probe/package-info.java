@@ -10,8 +10,8 @@
  * }
  * }
  *
- * <p>It writes one small file ({@link io.etcdprobe.fsync.wal.ProbeSegment}) in a directory of its
- * own that {@link io.etcdprobe.fsync.workspace} manages. {@link
+ * <p>It writes one small file ({@link io.etcdprobe.fsync.pattern.wal.ProbeSegment}) in a directory
+ * of its own that {@link io.etcdprobe.fsync.workspace} manages. {@link
  * io.etcdprobe.fsync.probe.SampleSchedule} sets when samples are due: an open-loop schedule with
  * random times, which becomes thinner while the disk is in trouble. Trouble with the file, the
  * directory or the volume is a state with a reason. It never ends the probe.

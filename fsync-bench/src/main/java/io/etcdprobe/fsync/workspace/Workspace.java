@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.workspace;
 
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.facts.TargetInspector;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.PosixDirectory;

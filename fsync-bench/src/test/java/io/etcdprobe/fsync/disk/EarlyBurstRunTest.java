@@ -2,16 +2,16 @@ package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.testing.FullTier;
 import java.nio.file.Path;
 import java.util.ArrayList;

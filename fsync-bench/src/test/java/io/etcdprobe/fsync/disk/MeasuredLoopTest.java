@@ -2,13 +2,13 @@ package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.core.forecast.StallHistory.Spell;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.fsync.noise.SlowestOperations;
+import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
+import io.etcdprobe.fsync.host.noise.SlowestOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

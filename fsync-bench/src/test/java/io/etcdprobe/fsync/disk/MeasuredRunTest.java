@@ -2,16 +2,16 @@ package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.fsync.bolt.Backend;
-import io.etcdprobe.fsync.noise.NoiseMonitor;
-import io.etcdprobe.fsync.wal.Wal;
+import io.etcdprobe.fsync.host.noise.NoiseMonitor;
+import io.etcdprobe.fsync.pattern.bolt.Backend;
+import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.testing.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;

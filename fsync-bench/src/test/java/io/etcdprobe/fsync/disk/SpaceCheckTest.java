@@ -3,12 +3,12 @@ package io.etcdprobe.fsync.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.Volume;
-import io.etcdprobe.fsync.wal.Wal;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,11 +3,11 @@ package io.etcdprobe.fsync.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.testing.FullTier;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.etcdprobe.fsync.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.sidecar.TcpConnection;
-import io.etcdprobe.core.sidecar.TcpConnection.State;
+import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

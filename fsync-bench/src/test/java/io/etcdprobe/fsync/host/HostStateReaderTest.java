@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.disk.TargetWarning;
-import io.etcdprobe.core.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

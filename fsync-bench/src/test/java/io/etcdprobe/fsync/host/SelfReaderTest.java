@@ -2,8 +2,8 @@ package io.etcdprobe.fsync.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.sidecar.SelfReading;
-import io.etcdprobe.fsync.noise.PauseWatch;
+import io.etcdprobe.core.watch.sidecar.SelfReading;
+import io.etcdprobe.fsync.host.noise.PauseWatch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import net.jqwik.api.ForAll;

@@ -2,14 +2,14 @@ package io.etcdprobe.fsync.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.sidecar.ProbeState;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.noise.StallOrigins;
+import io.etcdprobe.fsync.host.noise.StallOrigins;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.etcdprobe.fsync.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.sidecar.DiskSample;
-import io.etcdprobe.core.stall.Stall;
-import io.etcdprobe.core.stall.StallOrigin;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

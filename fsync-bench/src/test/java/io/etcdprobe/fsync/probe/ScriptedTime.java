@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.probe;
 
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
 import java.time.Instant;
 import java.time.InstantSource;
 

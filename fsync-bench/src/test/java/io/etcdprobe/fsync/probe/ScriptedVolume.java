@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.probe;
 
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.pattern.wal.RecordFile;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
-import io.etcdprobe.fsync.wal.RecordFile;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;

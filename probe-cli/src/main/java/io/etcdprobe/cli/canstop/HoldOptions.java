@@ -2,7 +2,7 @@ package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.common.text.OneLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

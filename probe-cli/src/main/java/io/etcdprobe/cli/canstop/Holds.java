@@ -1,16 +1,16 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.ExitStatus;
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopHold;
-import io.etcdprobe.core.availability.StopPurpose;
-import io.etcdprobe.core.availability.StopReason;
-import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.grpc.HoldKey;
-import io.etcdprobe.watch.loop.MemberSources;
+import io.etcdprobe.watch.client.grpc.HoldKey;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;

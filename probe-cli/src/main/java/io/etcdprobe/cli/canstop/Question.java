@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.availability.ClusterAvailability;
-import io.etcdprobe.core.availability.MemberAvailability;
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopJudge;
-import io.etcdprobe.core.availability.StopPurpose;
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopJudge;
+import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;
 import java.util.List;

@@ -4,9 +4,9 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.loop.Watch;
+import io.etcdprobe.watch.live.loop.Watch;
 import java.net.URI;
 import java.time.Duration;
 

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.availability.ClusterAvailability;
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopPurpose;
-import io.etcdprobe.core.availability.StopVerdict;
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.timing.NanoClock;
 import io.etcdprobe.fsync.ProbeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopReason;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.common.text.OneLine;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.common;
 
-import io.etcdprobe.core.availability.StopVerdict;
+import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.limit.Status;
 
 /** Exit statuses of the process. */
 public final class ExitStatus {

@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.common;
 
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.incident.Explanation;
-import io.etcdprobe.core.path.PreflightReport;
+import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;

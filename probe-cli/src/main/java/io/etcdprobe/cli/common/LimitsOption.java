@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.common;
 
-import io.etcdprobe.core.limit.Limits;
+import io.etcdprobe.core.common.limit.Limits;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.common;
 
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;
 import java.io.PrintStream;

@@ -2,11 +2,11 @@ package io.etcdprobe.cli.explain;
 
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.access.AccessException;
-import io.etcdprobe.watch.access.Credentials;
-import io.etcdprobe.watch.prometheus.PrometheusServer;
-import io.etcdprobe.watch.prometheus.ProxyVariables;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.explain.metrics.PrometheusServer;
+import io.etcdprobe.watch.explain.metrics.ProxyVariables;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.export.text.WatchLine;
 import java.io.PrintStream;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.watch.fleet.ClusterPlan;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.watch.live.fleet.ClusterPlan;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

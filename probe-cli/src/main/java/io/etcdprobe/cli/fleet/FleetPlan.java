@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.fleet;
 
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.fleet.FleetReport;
-import io.etcdprobe.watch.fleet.ClusterPlan;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.watch.live.fleet.ClusterPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

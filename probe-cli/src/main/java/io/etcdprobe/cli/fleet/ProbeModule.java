@@ -2,8 +2,8 @@ package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.Endpoints;
-import io.etcdprobe.watch.access.ClientUrl;
-import io.etcdprobe.watch.fleet.ClusterPlan;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.live.fleet.ClusterPlan;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

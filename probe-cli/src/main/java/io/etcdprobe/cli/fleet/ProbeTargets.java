@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.export.http.TargetJudge;
-import io.etcdprobe.watch.fleet.ClusterPlan;
-import io.etcdprobe.watch.fleet.Fleet;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.export.server.TargetJudge;
+import io.etcdprobe.watch.live.fleet.ClusterPlan;
+import io.etcdprobe.watch.live.fleet.Fleet;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

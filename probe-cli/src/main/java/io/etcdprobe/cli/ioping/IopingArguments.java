@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.ioping;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.ioping.RequestFilter;
-import io.etcdprobe.core.ioping.SpikeVerdict;
+import io.etcdprobe.core.disk.ioping.RequestFilter;
+import io.etcdprobe.core.disk.ioping.SpikeVerdict;
 import io.etcdprobe.fsync.ioping.IopingOptions;
 import io.etcdprobe.fsync.posix.VectorRequest;
 import java.nio.file.Path;

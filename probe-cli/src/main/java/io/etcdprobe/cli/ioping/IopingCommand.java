@@ -4,7 +4,7 @@ import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
-import io.etcdprobe.core.ioping.RequestReport;
+import io.etcdprobe.core.disk.ioping.RequestReport;
 import io.etcdprobe.fsync.ioping.IopingException;
 import io.etcdprobe.fsync.ioping.IopingRun;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultFile;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.access.AccessException;
-import io.etcdprobe.watch.access.Credentials;
-import io.etcdprobe.watch.loop.MemberSources;
-import io.etcdprobe.watch.loop.MetricsEndpoints;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.timing.ElectionTiming;
-import io.etcdprobe.core.timing.MemberTiming;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.loop.Canary;
-import io.etcdprobe.watch.loop.MetricsEndpoints;
-import io.etcdprobe.watch.loop.WatchOptions;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
+import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.watch.access.ClientUrl;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;

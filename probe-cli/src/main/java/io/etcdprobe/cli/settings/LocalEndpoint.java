@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.watch.access.ClientUrl;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

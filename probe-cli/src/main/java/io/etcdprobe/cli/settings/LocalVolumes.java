@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.core.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.MemberVolumeReader;

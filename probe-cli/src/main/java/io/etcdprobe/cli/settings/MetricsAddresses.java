@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.watch.access.ClientUrl;
-import io.etcdprobe.watch.loop.MetricsEndpoints;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.http.SidecarHttp;
-import io.etcdprobe.watch.parse.SourceException;
+import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.client.parse.SourceException;
 import java.time.Duration;
 import java.util.List;
 

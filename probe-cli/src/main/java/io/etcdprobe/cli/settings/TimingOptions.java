@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.core.timing.NanoClock;
+import io.etcdprobe.core.common.timing.NanoClock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;

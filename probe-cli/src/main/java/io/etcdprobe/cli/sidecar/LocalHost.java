@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.HostReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.fsync.host.ConnectionReader;
-import io.etcdprobe.fsync.noise.PauseWatch;
-import io.etcdprobe.watch.loop.LocalSource;
+import io.etcdprobe.fsync.host.noise.PauseWatch;
+import io.etcdprobe.watch.live.loop.LocalSource;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.common.text.OneLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

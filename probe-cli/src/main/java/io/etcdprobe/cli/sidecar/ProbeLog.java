@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.sidecar;
 
 import io.etcdprobe.core.disk.TargetWarning;
-import io.etcdprobe.core.sidecar.DiskProbeReport;
-import io.etcdprobe.core.sidecar.HostReading;
-import io.etcdprobe.core.sidecar.ProbeState;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

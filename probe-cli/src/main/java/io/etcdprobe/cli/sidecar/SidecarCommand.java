@@ -11,7 +11,7 @@ import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
-import io.etcdprobe.core.text.OneLine;
+import io.etcdprobe.core.common.text.OneLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.etcdprobe.cli.sidecar;
 
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.settings.ListenAddress;
-import io.etcdprobe.export.http.HttpListener;
-import io.etcdprobe.export.http.ListenException;
-import io.etcdprobe.export.http.ListenOptions;
+import io.etcdprobe.export.server.HttpListener;
+import io.etcdprobe.export.server.ListenException;
+import io.etcdprobe.export.server.ListenOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

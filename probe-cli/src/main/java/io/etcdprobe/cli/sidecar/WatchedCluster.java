@@ -6,12 +6,12 @@ import io.etcdprobe.cli.settings.EtcdctlVariables;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.watch.access.AccessException;
-import io.etcdprobe.watch.access.Credentials;
-import io.etcdprobe.watch.loop.LocalSource;
-import io.etcdprobe.watch.loop.MemberSources;
-import io.etcdprobe.watch.loop.Watch;
-import io.etcdprobe.watch.loop.WatchOptions;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.live.loop.LocalSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.etcdprobe.cli.settings.LocalVolumes;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
-import io.etcdprobe.fsync.usage.MemberUsers;
+import io.etcdprobe.fsync.host.usage.MemberUsers;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;

@@ -3,14 +3,14 @@ package io.etcdprobe.cli.canstop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.common.LibraryLogs;
-import io.etcdprobe.core.availability.ServingState;
+import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.grpc.HoldKey;
-import io.etcdprobe.watch.loop.MemberSources;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.grpc.HoldKey;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.availability.StopAnswer;
+import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.HighPriority;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.availability.ServingState;
+import io.etcdprobe.core.canstop.ServingState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

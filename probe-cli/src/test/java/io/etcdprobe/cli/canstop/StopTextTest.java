@@ -2,10 +2,10 @@ package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopPurpose;
-import io.etcdprobe.core.availability.StopReason;
-import io.etcdprobe.core.availability.StopVerdict;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.canstop.StopVerdict;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

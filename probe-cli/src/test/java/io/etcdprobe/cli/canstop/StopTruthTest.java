@@ -2,8 +2,8 @@ package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopVerdict;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;

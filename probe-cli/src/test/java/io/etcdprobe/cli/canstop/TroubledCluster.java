@@ -2,19 +2,19 @@ package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.availability.StopAnswer;
-import io.etcdprobe.core.availability.StopPurpose;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.access.Credentials;
-import io.etcdprobe.watch.loop.Canary;
-import io.etcdprobe.watch.loop.MemberSources;
-import io.etcdprobe.watch.loop.MetricsEndpoints;
-import io.etcdprobe.watch.loop.Watch;
-import io.etcdprobe.watch.loop.WatchOptions;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
+import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.etcdprobe.cli.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.ClusterState;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

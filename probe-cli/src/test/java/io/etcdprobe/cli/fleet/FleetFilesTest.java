@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.watch.fleet.ClusterPlan;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.watch.live.fleet.ClusterPlan;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.etcdprobe.cli.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.fleet.ClusterState;
-import io.etcdprobe.export.http.TargetJudge;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.export.server.TargetJudge;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

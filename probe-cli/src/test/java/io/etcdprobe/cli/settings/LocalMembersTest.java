@@ -7,7 +7,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.watch.start.StartSettings;
+import io.etcdprobe.watch.client.start.StartSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

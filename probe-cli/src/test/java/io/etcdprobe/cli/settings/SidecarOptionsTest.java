@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
-import io.etcdprobe.core.timing.MemberTiming;
-import io.etcdprobe.watch.access.Access;
-import io.etcdprobe.watch.loop.Canary;
-import io.etcdprobe.watch.loop.MetricsEndpoints;
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import java.lang.reflect.Field;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package io.etcdprobe.cli.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.heatmap.Heatmap;
-import io.etcdprobe.core.heatmap.Heatmap.Column;
-import io.etcdprobe.core.heatmap.HeatmapRecorder;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Keyed;
+import io.etcdprobe.core.common.json.Keyed;
 import java.util.Locale;
 
 /** The values that a disk is judged by. Every output shows all of them. */

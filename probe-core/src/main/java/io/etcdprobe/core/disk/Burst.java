@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
 
 /**
  * How long the burst at the end of a paced run lasts: writes back to back, which show how many of

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 
 /**
  * The limits that a disk is judged by. Every limit can be overridden. The {@link #defaults} are

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.forecast.StallHistory;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stall.Stall;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.disk.forecast.StallHistory;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

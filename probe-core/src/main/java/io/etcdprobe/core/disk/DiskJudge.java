@@ -1,13 +1,13 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.forecast.StallForecaster;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.timing.ElectionLaw;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionLaw;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.disk.forecast.StallForecaster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

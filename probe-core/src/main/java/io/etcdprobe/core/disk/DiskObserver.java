@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.latency.Phase;
+import io.etcdprobe.core.common.latency.Phase;
 import java.time.Instant;
 import org.HdrHistogram.Histogram;
 

@@ -1,12 +1,12 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.forecast.Forecast;
-import io.etcdprobe.core.json.Tool;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.latency.SampleDependence;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stall.Stall;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.latency.SampleDependence;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.disk.forecast.Forecast;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;

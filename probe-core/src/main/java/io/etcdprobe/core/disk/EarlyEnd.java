@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.latency.QuantileInterval;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.latency.QuantileInterval;
+import io.etcdprobe.core.common.limit.Status;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

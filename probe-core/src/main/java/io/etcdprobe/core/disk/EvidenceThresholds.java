@@ -1,10 +1,10 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.latency.QuantileInterval;
+import io.etcdprobe.core.common.latency.QuantileInterval;
 
 /**
- * The evidence that is needed for a decision, on {@link io.etcdprobe.core.stat.ShareEvidence}'s
- * scale.
+ * The evidence that is needed for a decision, on {@link
+ * io.etcdprobe.core.common.stat.ShareEvidence}'s scale.
  */
 final class EvidenceThresholds {
 

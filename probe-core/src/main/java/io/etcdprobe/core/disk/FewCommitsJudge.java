@@ -1,12 +1,12 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.QuantileInterval;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stat.Autocorrelation;
-import io.etcdprobe.core.stat.ShareEvidence;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.QuantileInterval;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stat.Autocorrelation;
+import io.etcdprobe.core.common.stat.ShareEvidence;
 import java.util.Arrays;
 import java.util.List;
 import org.HdrHistogram.Histogram;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Derived;
-import io.etcdprobe.core.latency.LatencyProfile;
+import io.etcdprobe.core.common.json.Derived;
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stat.Autocorrelation;
-import io.etcdprobe.core.stat.ShareEvidence;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stat.Autocorrelation;
+import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
  * Counts how many latencies reach each of two limits, for a p99 that may be judged at any time.

@@ -1,12 +1,12 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.latency.QuantileInterval;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stat.ShareEvidence;
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.QuantileInterval;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stat.ShareEvidence;
 
 /**
  * Judges a p99 by its confidence interval. The p99 is within a limit only if the whole interval is,

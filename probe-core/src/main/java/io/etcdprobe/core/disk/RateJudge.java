@@ -1,9 +1,9 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
 import org.jspecify.annotations.Nullable;
 
 /**

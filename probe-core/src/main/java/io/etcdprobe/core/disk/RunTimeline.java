@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.InColumns;
+import io.etcdprobe.core.common.json.InColumns;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.stat.SettledMean;
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.stat.SettledMean;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,14 +1,14 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.latency.LatencyText;
-import io.etcdprobe.core.limit.Limits;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stall.Stall;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.stat.PoissonRate;
-import io.etcdprobe.core.timing.ElectionLaw;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stat.PoissonRate;
+import io.etcdprobe.core.common.timing.ElectionLaw;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /**

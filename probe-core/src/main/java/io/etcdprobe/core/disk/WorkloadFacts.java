@@ -1,7 +1,7 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Unwrapped;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.json.Unwrapped;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

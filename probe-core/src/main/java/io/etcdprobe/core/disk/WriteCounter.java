@@ -1,8 +1,8 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.stat.SettledMean;
 import io.etcdprobe.core.disk.SequentialIops.Faster;
-import io.etcdprobe.core.json.Interval;
-import io.etcdprobe.core.stat.SettledMean;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.json.Keyed;
+import io.etcdprobe.core.common.json.Keyed;
 
 /** How the disk is written. */
 public enum WritePattern implements Keyed {

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Keyed;
+import io.etcdprobe.core.common.json.Keyed;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Entry;
-import io.etcdprobe.core.json.MaybeUnknown;
+import io.etcdprobe.core.common.json.Entry;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
  * A figure that supports a finding.

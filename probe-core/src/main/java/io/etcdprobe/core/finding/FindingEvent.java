@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Keyed;
-import io.etcdprobe.core.json.Unwrapped;
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.Unwrapped;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.MaybeUnknown;
-import io.etcdprobe.core.timing.MemberTiming;
+import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.MaybeUnknown;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Keyed;
+import io.etcdprobe.core.common.json.Keyed;
 
 /** How bad a finding is, from mild to bad. */
 public enum Severity implements Keyed {

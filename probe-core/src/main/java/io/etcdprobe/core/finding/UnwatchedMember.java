@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Keyed;
-import io.etcdprobe.core.json.MaybeUnknown;
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 
 /**
  * A part of the cluster that is not watched. The report on the cluster does not cover it.

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.availability.ClusterAvailability;
-import io.etcdprobe.core.json.MaybeUnknown;
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.json.Keyed;
-import io.etcdprobe.core.limit.Status;
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Status;
 import java.util.List;
 
 /** The outcome of a look at a cluster. */

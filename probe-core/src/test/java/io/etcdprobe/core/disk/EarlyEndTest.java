@@ -2,8 +2,8 @@ package io.etcdprobe.core.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.etcdprobe.core.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.etcdprobe.core.limit.Limits;
+import io.etcdprobe.core.common.limit.Limits;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;

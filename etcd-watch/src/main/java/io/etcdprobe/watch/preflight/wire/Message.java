@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.preflight.wire;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.path.Ticks;
+import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.core.preflight.Ticks;
 import java.util.List;
 
 /** The messages between two authenticated sides. */

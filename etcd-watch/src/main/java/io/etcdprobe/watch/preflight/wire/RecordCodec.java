@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.preflight.wire;
 
-import io.etcdprobe.core.path.Ticks;
+import io.etcdprobe.core.preflight.Ticks;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

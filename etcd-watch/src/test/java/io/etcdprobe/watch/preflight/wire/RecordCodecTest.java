@@ -3,11 +3,11 @@ package io.etcdprobe.watch.preflight.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.path.HostLoad;
-import io.etcdprobe.core.path.Lookup;
-import io.etcdprobe.core.path.PathRecord;
-import io.etcdprobe.core.path.PortCheck;
-import io.etcdprobe.core.path.Ticks;
+import io.etcdprobe.core.preflight.HostLoad;
+import io.etcdprobe.core.preflight.Lookup;
+import io.etcdprobe.core.preflight.PathRecord;
+import io.etcdprobe.core.preflight.PortCheck;
+import io.etcdprobe.core.preflight.Ticks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.cloop;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.examples.bench.parts.ProbeJob;
 import io.etcdprobe.examples.bench.parts.ProbeResult;
 import io.etcdprobe.examples.process.Cleanup;

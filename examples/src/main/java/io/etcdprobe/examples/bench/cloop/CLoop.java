@@ -1,8 +1,8 @@
 package io.etcdprobe.examples.bench.cloop;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.Phase;
 import io.etcdprobe.examples.bench.figures.Arguments;
 import io.etcdprobe.examples.bench.figures.Host;
 import io.etcdprobe.examples.bench.figures.LatencyFigure;

@@ -1,8 +1,8 @@
 package io.etcdprobe.examples.bench.fidelity;
 
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
 import io.etcdprobe.examples.bench.fidelity.DescriptorWatch.Role;
 import io.etcdprobe.examples.bench.parts.FioRecipe;
 import io.etcdprobe.examples.bench.parts.LowPriority;

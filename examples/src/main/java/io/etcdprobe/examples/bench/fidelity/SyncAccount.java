@@ -1,6 +1,6 @@
 package io.etcdprobe.examples.bench.fidelity;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.examples.bench.fidelity.DescriptorWatch.Role;
 import io.etcdprobe.examples.bench.parts.SwitchLine;
 import io.etcdprobe.examples.bench.parts.TraceLine;

@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.figures;
 
 import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.fsync.facts.TargetInspector;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.etcdprobe.examples.bench.footprint;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.examples.bench.figures.Arguments;
 import io.etcdprobe.examples.bench.figures.Host;
 import io.etcdprobe.examples.bench.figures.Output;

@@ -5,7 +5,7 @@ import static io.etcdprobe.examples.bench.forecast.StallLaw.Law.FIXED;
 import static io.etcdprobe.examples.bench.forecast.StallLaw.Law.HEAVY;
 import static io.etcdprobe.examples.bench.forecast.StallLaw.Law.UNIFORM;
 
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.examples.bench.forecast.StallLaw.Freezing;
 import io.etcdprobe.examples.bench.forecast.StallLaw.Throttled;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.forecast;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.stat.PoissonRate;
+import io.etcdprobe.core.common.stat.PoissonRate;
 import io.etcdprobe.examples.bench.figures.Arguments;
 import io.etcdprobe.examples.bench.figures.Host;
 import io.etcdprobe.examples.bench.figures.Output;

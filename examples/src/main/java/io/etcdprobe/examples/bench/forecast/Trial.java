@@ -2,7 +2,7 @@ package io.etcdprobe.examples.bench.forecast;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.examples.lab.cluster.ClientLoad;
 import io.etcdprobe.examples.lab.cluster.Cluster;
 import io.etcdprobe.examples.lab.cluster.Group;

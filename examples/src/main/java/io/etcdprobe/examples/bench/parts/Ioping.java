@@ -2,7 +2,7 @@ package io.etcdprobe.examples.bench.parts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.examples.process.Cleanup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.etcdprobe.examples.bench.parts;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.timing.ElectionTiming;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;

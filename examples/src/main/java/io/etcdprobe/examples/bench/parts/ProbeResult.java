@@ -1,8 +1,8 @@
 package io.etcdprobe.examples.bench.parts;
 
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

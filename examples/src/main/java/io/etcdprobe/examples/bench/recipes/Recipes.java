@@ -1,7 +1,7 @@
 package io.etcdprobe.examples.bench.recipes;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.latency.Phase;
 import io.etcdprobe.examples.bench.figures.Arguments;
 import io.etcdprobe.examples.bench.figures.Host;
 import io.etcdprobe.examples.bench.figures.LatencyFigure;

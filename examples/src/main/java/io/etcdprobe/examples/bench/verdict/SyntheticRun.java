@@ -1,5 +1,12 @@
 package io.etcdprobe.examples.bench.verdict;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.Burst;
 import io.etcdprobe.core.disk.DiskBounds;
@@ -10,14 +17,7 @@ import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.disk.WriteCounter;
-import io.etcdprobe.core.forecast.StallHistory;
-import io.etcdprobe.core.latency.LatencyProfile;
-import io.etcdprobe.core.latency.LatencyRecorder;
-import io.etcdprobe.core.latency.Phase;
-import io.etcdprobe.core.limit.Status;
-import io.etcdprobe.core.stall.Stall;
-import io.etcdprobe.core.stall.StallOrigin;
-import io.etcdprobe.core.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.StallHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

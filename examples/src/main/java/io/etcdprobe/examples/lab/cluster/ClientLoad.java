@@ -1,6 +1,6 @@
 package io.etcdprobe.examples.lab.cluster;
 
-import io.etcdprobe.core.timing.Schedule;
+import io.etcdprobe.core.common.timing.Schedule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

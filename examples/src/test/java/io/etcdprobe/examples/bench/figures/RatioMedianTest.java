@@ -3,7 +3,7 @@ package io.etcdprobe.examples.bench.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.etcdprobe.core.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package io.etcdprobe.examples.bench.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.latency.Phase;
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.examples.bench.cloop.CFsyncLoop;
 import io.etcdprobe.examples.bench.figures.Arguments;
 import java.io.BufferedReader;

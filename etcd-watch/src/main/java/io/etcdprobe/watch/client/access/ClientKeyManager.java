@@ -1,0 +1,70 @@
+package io.etcdprobe.watch.client.access;
+
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Always sends the one client certificate, whatever issuers the server requests. A member that does
+ * not accept it then reports that. The JDK's own key manager would send none.
+ */
+final class ClientKeyManager extends X509ExtendedKeyManager {
+
+  private static final String ALIAS = "client";
+
+  private final PrivateKey key;
+  private final X509Certificate[] chain;
+
+  ClientKeyManager(PrivateKey key, X509Certificate[] chain) {
+    this.key = key;
+    this.chain = chain.clone();
+  }
+
+  private @Nullable String aliasFor(String... keyTypes) {
+    return Arrays.asList(keyTypes).contains(key.getAlgorithm()) ? ALIAS : null;
+  }
+
+  @Override
+  public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
+    String alias = aliasFor(keyType);
+    return alias == null ? null : new String[] {alias};
+  }
+
+  @Override
+  public @Nullable String chooseClientAlias(
+      String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    return aliasFor(keyTypes);
+  }
+
+  @Override
+  public @Nullable String chooseEngineClientAlias(
+      String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+    return aliasFor(keyTypes);
+  }
+
+  @Override
+  public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
+    return null;
+  }
+
+  @Override
+  public @Nullable String chooseServerAlias(
+      String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+    return null;
+  }
+
+  @Override
+  public X509Certificate[] getCertificateChain(String alias) {
+    return chain.clone();
+  }
+
+  @Override
+  public PrivateKey getPrivateKey(String alias) {
+    return key;
+  }
+}

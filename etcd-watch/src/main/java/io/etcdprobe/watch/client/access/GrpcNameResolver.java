@@ -1,0 +1,121 @@
+package io.etcdprobe.watch.client.access;
+
+import io.grpc.EquivalentAddressGroup;
+import io.grpc.NameResolver;
+import io.grpc.Status;
+import io.grpc.StatusOr;
+import io.grpc.SynchronizationContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves one member's host for gRPC. gRPC's own resolver accepts neither a name with an
+ * underscore nor an IPv6 address as URLs have it.
+ */
+public final class GrpcNameResolver extends NameResolver.Factory {
+
+  private final ClientUrl url;
+  private final NameService names;
+  private final Executor blocking;
+  private volatile int count = 1;
+
+  /**
+   * @param blocking runs name lookups
+   */
+  public GrpcNameResolver(ClientUrl url, NameService names, Executor blocking) {
+    this.url = url;
+    this.names = names;
+    this.blocking = blocking;
+  }
+
+  /** The number of addresses of the last lookup, at least one. */
+  public int count() {
+    return count;
+  }
+
+  @Override
+  public NameResolver newNameResolver(URI target, NameResolver.Args arguments) {
+    return new Resolver(arguments.getSynchronizationContext());
+  }
+
+  @Override
+  public String getDefaultScheme() {
+    return "etcd-probe";
+  }
+
+  private StatusOr<List<EquivalentAddressGroup>> addresses() {
+    try {
+      List<InetAddress> addresses =
+          url.numeric() ? List.of(InetAddress.ofLiteral(url.host())) : names.addresses(url.host());
+      count = Math.max(1, addresses.size());
+      return StatusOr.fromValue(
+          addresses.stream()
+              .map(address -> new InetSocketAddress(address, url.port()))
+              .map(EquivalentAddressGroup::new)
+              .toList());
+    } catch (UnknownHostException | RuntimeException failed) {
+      return StatusOr.fromStatus(
+          Status.UNAVAILABLE
+              .withDescription("Unable to resolve host " + url.host())
+              .withCause(failed));
+    }
+  }
+
+  /**
+   * The resolver of one channel. All but {@link #resolve} runs in the channel's synchronization
+   * context.
+   */
+  private final class Resolver extends NameResolver {
+
+    private final SynchronizationContext channel;
+    private @Nullable Listener2 listener;
+    private boolean resolving;
+    private boolean ended;
+
+    Resolver(SynchronizationContext channel) {
+      this.channel = channel;
+    }
+
+    @Override
+    public String getServiceAuthority() {
+      return url.authority();
+    }
+
+    @Override
+    public void start(Listener2 receiver) {
+      listener = receiver;
+      refresh();
+    }
+
+    @Override
+    public void refresh() {
+      if (!resolving && !ended) {
+        resolving = true;
+        blocking.execute(this::resolve);
+      }
+    }
+
+    private void resolve() {
+      StatusOr<List<EquivalentAddressGroup>> found = addresses();
+      channel.execute(() -> publish(found));
+    }
+
+    private void publish(StatusOr<List<EquivalentAddressGroup>> found) {
+      resolving = false;
+      Listener2 receiver = listener;
+      if (!ended && receiver != null) {
+        receiver.onResult2(ResolutionResult.newBuilder().setAddressesOrError(found).build());
+      }
+    }
+
+    @Override
+    public void shutdown() {
+      ended = true;
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.etcdprobe.watch.client.access;
+
+import io.etcdprobe.core.common.text.OneLine;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * Explains a failed TLS handshake to the user. JSSE has exception types for some reasons; others
+ * are recognised by their message (sun.security.ssl). Unknown messages are passed on.
+ */
+public final class TlsFault {
+
+  private TlsFault() {}
+
+  /**
+   * One line for the user.
+   *
+   * @param host the name that the certificate should hold
+   * @param causes of the failure, outermost first
+   */
+  public static String explain(String host, List<Throwable> causes) {
+    if (any(causes, CertificateExpiredException.class)) {
+      return "the member's certificate has expired: renew it (or set this host's clock)";
+    }
+    if (any(causes, CertificateNotYetValidException.class)) {
+      return "the member's certificate is not valid yet: set the clock of this host or of the"
+          + " one that issued it";
+    }
+    if (mentions(causes, "subject alternative") || mentions(causes, "no name matching")) {
+      return "the member's certificate is not for "
+          + host
+          + ": use a name that it holds, or issue one for this name";
+    }
+    if (any(causes, CertPathBuilderException.class)
+        || any(causes, CertPathValidatorException.class)) {
+      return "the member's certificate is not signed by a CA that the probe trusts: give it the"
+          + " CA's certificate";
+    }
+    if (mentions(causes, "unrecognized ssl message")) {
+      return "the member does not speak TLS here: use http:// instead of https://";
+    }
+    return alert(causes);
+  }
+
+  /** Explains a handshake that the other side aborted. */
+  private static String alert(List<Throwable> causes) {
+    if (mentions(causes, "received fatal alert")) {
+      if (mentions(causes, "protocol_version")) {
+        return "the member accepts no TLS version that the probe speaks";
+      }
+      if (mentions(causes, "certificate") || mentions(causes, "unknown_ca")) {
+        return "the member does not accept the probe's client certificate, or requires one: give"
+            + " one signed by its --trusted-ca-file";
+      }
+      if (mentions(causes, "handshake_failure")) {
+        return "the member refuses the TLS handshake: it requires a client certificate, or ciphers"
+            + " that the probe does not support";
+      }
+    }
+    if (mentions(causes, "broken pipe")
+        || mentions(causes, "connection reset")
+        || mentions(causes, "terminated the handshake")
+        || mentions(causes, "received no bytes")) {
+      // Its alert was lost: the member closed the connection while the probe was still writing.
+      return "the member broke off the TLS handshake ("
+          + reason(causes)
+          + "): it may require another client certificate";
+    }
+    return "the TLS handshake failed (" + reason(causes) + ")";
+  }
+
+  private static boolean any(List<Throwable> causes, Class<? extends Throwable> type) {
+    return causes.stream().anyMatch(type::isInstance);
+  }
+
+  private static boolean mentions(List<Throwable> causes, String text) {
+    return causes.stream()
+        .anyMatch(cause -> message(cause).toLowerCase(Locale.ROOT).contains(text));
+  }
+
+  private static String reason(List<Throwable> causes) {
+    return causes.stream()
+        .map(TlsFault::message)
+        .filter(message -> !message.isBlank())
+        .reduce((outer, inner) -> inner)
+        .map(OneLine::brief)
+        .orElse("no reason given");
+  }
+
+  private static String message(Throwable cause) {
+    return Objects.requireNonNullElse(cause.getMessage(), "");
+  }
+}

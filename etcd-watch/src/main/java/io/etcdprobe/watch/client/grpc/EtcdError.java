@@ -1,0 +1,58 @@
+package io.etcdprobe.watch.client.grpc;
+
+import io.grpc.Status;
+import java.util.Objects;
+
+/** Distinguishes etcd's errors with the same code by their text (api/v3rpc/rpctypes/error.go). */
+final class EtcdError {
+
+  private EtcdError() {}
+
+  /** Whether the error comes from the member itself, not from a proxy or the network. */
+  static boolean ofMember(Status status) {
+    return text(status).startsWith("etcdserver: ");
+  }
+
+  /** Authentication is on, and there was no token. */
+  static boolean requiresUser(Status status) {
+    return has(status, "user name is empty");
+  }
+
+  /** Users or roles have changed since the token was issued. */
+  static boolean outdatedUser(Status status) {
+    return has(status, "revision of auth store is old");
+  }
+
+  static boolean refusedPassword(Status status) {
+    return has(status, "invalid user ID or password");
+  }
+
+  static boolean authenticationOff(Status status) {
+    return has(status, "authentication is not enabled");
+  }
+
+  static boolean full(Status status) {
+    return has(status, "database space exceeded");
+  }
+
+  static boolean corrupt(Status status) {
+    return has(status, "corrupt cluster");
+  }
+
+  /** The member accepted the request but did not finish it in time. */
+  static boolean timedOut(Status status) {
+    return has(status, "request timed out");
+  }
+
+  static boolean overloaded(Status status) {
+    return has(status, "too many requests");
+  }
+
+  private static boolean has(Status status, String text) {
+    return text(status).contains(text);
+  }
+
+  static String text(Status status) {
+    return Objects.requireNonNullElse(status.getDescription(), "");
+  }
+}

@@ -1,0 +1,249 @@
+package io.etcdprobe.watch.client.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.TlsFault;
+import io.grpc.Status;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a failed call to the user. */
+final class GrpcFault {
+
+  /** Longest chain of causes, as a chain may be circular. */
+  private static final int MAX_CAUSES = 16;
+
+  /** The message of gRPC's HTTP/2 for the beginning of a TLS alert. */
+  private static final String TLS_ALERT = "first 5 bytes: 1503";
+
+  private final ClientUrl endpoint;
+  private final Credentials credentials;
+  private final String name;
+  private final @Nullable String user;
+  private final String timeout;
+
+  GrpcFault(ClientUrl endpoint, Credentials credentials, Duration timeout) {
+    Access access = credentials.access();
+    this.endpoint = endpoint;
+    this.credentials = credentials;
+    this.name = Objects.requireNonNullElse(access.serverName(), endpoint.host());
+    this.user = access.user();
+    this.timeout =
+        timeout.toNanos() % 1_000_000_000 == 0
+            ? timeout.toSeconds() + " s"
+            : timeout.toMillis() + " ms";
+  }
+
+  /**
+   * Explains a missing answer.
+   *
+   * @param method the called method, for example {@code etcdserverpb.Maintenance/Status}
+   * @param line the channel of the call
+   */
+  ReadError explain(String method, Status status, KeptChannel.Line line) {
+    ReadError error =
+        EtcdError.ofMember(status) ? ofEtcd(status) : ofTransport(status, causes(status), line);
+    return credentials.explained(
+        new ReadError(
+            error.kind(),
+            endpoint + " " + method.substring(method.lastIndexOf('/') + 1) + ": " + error.text()));
+  }
+
+  private static List<Throwable> causes(Status status) {
+    List<Throwable> causes = new ArrayList<>();
+    Throwable cause = status.getCause();
+    while (cause != null && causes.size() < MAX_CAUSES) {
+      causes.add(cause);
+      cause = cause.getCause();
+    }
+    return causes;
+  }
+
+  /** Explains an error that the member itself sent. */
+  private ReadError ofEtcd(Status status) {
+    if (EtcdError.requiresUser(status)) {
+      return unauthenticated(
+          user == null
+              ? "authentication is on: give a user and its password"
+              : "the member does not accept the probe's token");
+    }
+    if (EtcdError.refusedPassword(status)) {
+      return unauthenticated("the user " + user + " does not exist, or the password is wrong");
+    }
+    if (EtcdError.authenticationOff(status)) {
+      return unauthenticated("a user was given, but authentication is off: give no user");
+    }
+    if (EtcdError.full(status)) {
+      return new ReadError(
+          Kind.NO_SPACE,
+          "the database has reached its quota and rejects writes: compact, defragment, then"
+              + " disarm the alarm");
+    }
+    if (EtcdError.corrupt(status)) {
+      return new ReadError(Kind.CORRUPT, "the CORRUPT alarm is raised, so etcd rejects writes");
+    }
+    if (EtcdError.timedOut(status)) {
+      return new ReadError(Kind.TIMEOUT, "the member reports: " + reason(status));
+    }
+    if (EtcdError.overloaded(status)) {
+      return unavailable(status);
+    }
+    return switch (status.getCode()) {
+      case UNAUTHENTICATED -> unauthenticated("the member reports: " + reason(status));
+      case PERMISSION_DENIED ->
+          new ReadError(
+              Kind.FORBIDDEN,
+              (user == null ? "the probe" : "the user " + user)
+                  + " lacks the permission: grant it to the user's role (some releases require root"
+                  + " for status, alarms and members)");
+      case UNAVAILABLE, DEADLINE_EXCEEDED -> unavailable(status);
+      default -> new ReadError(Kind.OTHER, "the member reports: " + reason(status));
+    };
+  }
+
+  private static ReadError unauthenticated(String text) {
+    return new ReadError(Kind.UNAUTHENTICATED, text);
+  }
+
+  private static ReadError unavailable(Status status) {
+    return new ReadError(Kind.UNAVAILABLE, "the member reports: " + reason(status));
+  }
+
+  /** Explains a failure of the connection, or a server that is not etcd. */
+  private ReadError ofTransport(Status status, List<Throwable> causes, KeptChannel.Line line) {
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      return late(line.connected());
+    }
+    if (has(causes, UnknownHostException.class) || has(causes, UnresolvedAddressException.class)) {
+      return new ReadError(
+          Kind.UNRESOLVABLE,
+          "the host "
+              + endpoint.host()
+              + " has no address: check its spelling and the name service");
+    }
+    if (mentions(causes, "Network is unreachable")) {
+      return new ReadError(
+          Kind.NO_ROUTE, "this machine has no route to the host: check its network connection");
+    }
+    if (has(causes, ConnectTimeoutException.class)) {
+      return new ReadError(Kind.REFUSED, late(false).text());
+    }
+    if (has(causes, NotSslRecordException.class)) {
+      return new ReadError(
+          Kind.TLS, "the member does not speak TLS here: use http:// instead of https://");
+    }
+    if (has(causes, SSLException.class)) {
+      return new ReadError(Kind.TLS, TlsFault.explain(name, causes));
+    }
+    if (has(causes, Http2Exception.class)) {
+      return mentions(causes, TLS_ALERT)
+          ? new ReadError(Kind.TLS, "the member speaks TLS here: use https:// instead of http://")
+          : new ReadError(Kind.NOT_ETCD, "the server there does not speak gRPC: check the port");
+    }
+    if (has(causes, ConnectException.class) || has(causes, NoRouteToHostException.class)) {
+      return refused(status, causes);
+    }
+    if (has(causes, InvalidProtocolBufferException.class)) {
+      return new ReadError(Kind.GARBAGE, "the answer is not what etcd sends");
+    }
+    return byCode(status, causes, line);
+  }
+
+  private ReadError late(boolean connected) {
+    return new ReadError(
+        connected ? Kind.TIMEOUT : Kind.NO_CONNECTION,
+        connected
+            ? "no answer within " + timeout + ": the member hangs, or is overloaded"
+            : "no connection within "
+                + timeout
+                + ": check that the host is up, that the member does not hang and that no firewall"
+                + " drops the packets");
+  }
+
+  private static ReadError refused(Status status, List<Throwable> causes) {
+    return mentions(causes, "refused")
+        ? new ReadError(
+            Kind.REFUSED,
+            "nothing listens there: check that etcd runs and has this address in"
+                + " --listen-client-urls")
+        : new ReadError(Kind.REFUSED, "cannot reach the host (" + reason(status, causes) + ")");
+  }
+
+  private ReadError byCode(Status status, List<Throwable> causes, KeptChannel.Line line) {
+    return switch (status.getCode()) {
+      case UNAUTHENTICATED ->
+          unauthenticated("the server requires a login (" + reason(status, causes) + ")");
+      case PERMISSION_DENIED ->
+          new ReadError(
+              Kind.FORBIDDEN, "the server refuses the probe (" + reason(status, causes) + ")");
+      case UNIMPLEMENTED ->
+          new ReadError(
+              Kind.NOT_ETCD, "the server there is not etcd (" + reason(status, causes) + ")");
+      case RESOURCE_EXHAUSTED ->
+          new ReadError(Kind.TOO_LARGE, "the answer is too long: " + reason(status, causes));
+      case UNAVAILABLE -> brokenOff(status, causes, line);
+      default -> new ReadError(Kind.OTHER, "the call failed (" + reason(status, causes) + ")");
+    };
+  }
+
+  private ReadError brokenOff(Status status, List<Throwable> causes, KeptChannel.Line line) {
+    boolean closed = has(causes, SocketException.class) || mentions(status, " closed ");
+    if (!closed || line.proven()) {
+      return new ReadError(Kind.OTHER, "the connection broke off (" + reason(status, causes) + ")");
+    }
+    // A proxy without a member behind it does the same, so this is not necessarily a TLS error.
+    return new ReadError(
+        Kind.OTHER,
+        endpoint.secure()
+            ? "the connection was closed in the TLS handshake: the member may require another"
+                + " client certificate; if it does not use TLS, use http://"
+            : "the connection was closed without an answer: if the member speaks TLS, use"
+                + " https://");
+  }
+
+  private static boolean has(List<Throwable> causes, Class<? extends Throwable> type) {
+    return causes.stream().anyMatch(type::isInstance);
+  }
+
+  private static boolean mentions(List<Throwable> causes, String text) {
+    return causes.stream()
+        .anyMatch(cause -> Objects.requireNonNullElse(cause.getMessage(), "").contains(text));
+  }
+
+  private static boolean mentions(Status status, String text) {
+    return EtcdError.text(status).contains(text);
+  }
+
+  private static String reason(Status status) {
+    return reason(status, List.of());
+  }
+
+  /** The innermost message, which is usually the most precise. */
+  private static String reason(Status status, List<Throwable> causes) {
+    for (Throwable cause : causes.reversed()) {
+      String message = cause.getMessage();
+      if (message != null && !message.isBlank()) {
+        return OneLine.brief(message);
+      }
+    }
+    String text = EtcdError.text(status);
+    return OneLine.brief(text.isBlank() ? status.getCode().name() : text);
+  }
+}

@@ -1,0 +1,147 @@
+package io.etcdprobe.watch.client.grpc;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The key behind {@code can-stop --hold}. Its lease deletes it when its time is over, and revoking
+ * that lease releases it.
+ *
+ * <p>The value has four lines: the member's ID, the end, the holder and the member's name.
+ */
+public final class HoldKey implements AutoCloseable {
+
+  /** Next to the key of the test writes, so that one role covers both. */
+  public static final String KEY = "etcd-probe/hold";
+
+  private static final ByteString NAME = MemberGrpc.bytes(KEY);
+  private static final int LINES = 4;
+
+  private final MemberGrpc member;
+
+  /**
+   * The key as etcd stores it.
+   *
+   * @param lease the ID of its lease, 0 if it has none
+   * @param revision of its last change
+   */
+  public record Entry(StopHold hold, long lease, long revision) {}
+
+  /**
+   * @param member receives the requests, and is closed together with this
+   */
+  public HoldKey(MemberGrpc member) {
+    this.member = member;
+  }
+
+  /** Makes a linearizable read of the key. */
+  public ReadResult<Optional<Entry>> read() {
+    return explained(
+        "read",
+        member.call(
+            KVGrpc.getRangeMethod(),
+            RangeRequest.newBuilder().setKey(NAME).build(),
+            answer -> answer.getKvsList().stream().findFirst().map(HoldKey::entry)));
+  }
+
+  /** Creates a lease of this length, rounded down to seconds, and returns its ID. */
+  public ReadResult<Long> grant(Duration time) {
+    return explained(
+        "written",
+        member.call(
+            LeaseGrpc.getLeaseGrantMethod(),
+            LeaseGrantRequest.newBuilder().setTTL(time.toSeconds()).build(),
+            LeaseGrantResponse::getID));
+  }
+
+  /**
+   * Writes the key unless it has changed, and returns whether it did.
+   *
+   * @param revision of the entry to replace; 0 to create the key
+   */
+  public ReadResult<Boolean> write(StopHold hold, long lease, long revision) {
+    Compare unchanged =
+        Compare.newBuilder()
+            .setKey(NAME)
+            .setTarget(Compare.CompareTarget.MOD)
+            .setResult(Compare.CompareResult.EQUAL)
+            .setModRevision(revision)
+            .build();
+    String value =
+        String.join("\n", hold.member(), hold.until().toString(), hold.holder(), hold.name());
+    PutRequest put =
+        PutRequest.newBuilder()
+            .setKey(NAME)
+            .setValue(MemberGrpc.bytes(value))
+            .setLease(lease)
+            .build();
+    return explained(
+        "written",
+        member.call(
+            KVGrpc.getTxnMethod(),
+            TxnRequest.newBuilder()
+                .addCompare(unchanged)
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                .build(),
+            TxnResponse::getSucceeded));
+  }
+
+  /** Revokes a lease, which deletes the key if it still has that lease. */
+  public ReadResult<Long> revoke(long lease) {
+    return explained(
+        "released",
+        member.call(
+            LeaseGrpc.getLeaseRevokeMethod(),
+            LeaseRevokeRequest.newBuilder().setID(lease).build(),
+            answer -> lease));
+  }
+
+  @Override
+  public void close() {
+    member.close();
+  }
+
+  private static <T> ReadResult<T> explained(String done, ReadResult<T> result) {
+    ReadError error = result.error();
+    if (error == null) {
+      return result;
+    }
+    String why =
+        error.kind() == ReadError.Kind.FORBIDDEN
+            ? "permission denied; run etcdctl role grant-permission ROLE --prefix=true readwrite"
+                + " etcd-probe/"
+            : error.text();
+    return result.failed(
+        new ReadError(error.kind(), "the key %s could not be %s: %s".formatted(KEY, done, why)));
+  }
+
+  /** A value in another format counts as a hold for no member that never ends. */
+  private static Entry entry(KeyValue stored) {
+    String[] lines = stored.getValue().toStringUtf8().split("\n", LINES);
+    StopHold hold;
+    try {
+      hold = new StopHold(lines[0], lines[3], lines[2], Instant.parse(lines[1]));
+    } catch (DateTimeException | ArrayIndexOutOfBoundsException foreign) {
+      hold = new StopHold("", "", "", Instant.MAX);
+    }
+    return new Entry(hold, stored.getLease(), stored.getModRevision());
+  }
+}

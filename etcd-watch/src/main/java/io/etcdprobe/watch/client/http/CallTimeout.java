@@ -1,0 +1,32 @@
+package io.etcdprobe.watch.client.http;
+
+import io.etcdprobe.watch.live.timer.Timer;
+import java.util.concurrent.Future;
+
+/** Closes a connection at the deadline, which ends the call that waits on it. */
+final class CallTimeout implements AutoCloseable {
+
+  private final Connection connection;
+  private final Future<?> expiry;
+  private volatile boolean expired;
+
+  CallTimeout(Connection connection, long nanosLeft) {
+    this.connection = connection;
+    this.expiry = Timer.after(nanosLeft, this::expire);
+  }
+
+  private void expire() {
+    expired = true;
+    connection.close();
+  }
+
+  /** Whether the time ran out and the connection was closed. */
+  boolean expired() {
+    return expired;
+  }
+
+  @Override
+  public void close() {
+    expiry.cancel(false);
+  }
+}

@@ -1,0 +1,357 @@
+package io.etcdprobe.watch.client.http;
+
+import io.etcdprobe.core.watch.member.HealthReading;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.HostResolver;
+import io.etcdprobe.watch.client.access.NameService;
+import io.etcdprobe.watch.client.http.Connection.Stage;
+import io.etcdprobe.watch.client.parse.DebugVarsParser;
+import io.etcdprobe.watch.client.parse.HealthParser;
+import io.etcdprobe.watch.client.parse.MetricsParser;
+import io.etcdprobe.watch.client.parse.MetricsReadings;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one member's HTTP pages. Each call is one exchange without a retry, over a kept connection.
+ * The timeout covers everything from name resolution to the body's last byte. If a name has several
+ * addresses, they are tried one after the other until one accepts a connection. Each gets an equal
+ * share of the time left. The messages of its exceptions begin with the address.
+ *
+ * <p>Several threads may use it. Each call then has a connection of its own.
+ */
+public final class MemberHttp implements AutoCloseable {
+
+  private final Supplier<SSLContext> tls;
+  private final ClientUrl endpoint;
+  private final HostResolver host;
+  private final Duration timeout;
+
+  /** Header lines of each request besides the usual ones, each with its line end. */
+  private final String headers;
+
+  private final Connections connections = new Connections();
+  private final DebugVarsParser variables = new DebugVarsParser();
+
+  private final ReentrantLock looking = new ReentrantLock();
+
+  /** Whether the port serves gRPC alone. Guarded by the lock. */
+  private boolean grpcAlone;
+
+  /** Parses an answer. */
+  @FunctionalInterface
+  interface Reading<T> {
+    T read(HttpResponse answer) throws SourceException, IOException;
+  }
+
+  /**
+   * Does not connect yet.
+   *
+   * @param tls the TLS context; called before each exchange by https, and a changed context makes a
+   *     new connection
+   * @param endpoint scheme, host and port of one of the member's client URLs
+   * @param timeout of each exchange as a whole
+   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   */
+  public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout) {
+    this(tls, endpoint, timeout, NameService.SYSTEM);
+  }
+
+  /**
+   * The same with another name service.
+   *
+   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   */
+  public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names) {
+    this(tls, endpoint, timeout, names, "");
+  }
+
+  MemberHttp(
+      Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names, String headers) {
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("the timeout must be longer than 0");
+    }
+    this.tls = tls;
+    this.endpoint = ClientUrl.of(endpoint);
+    this.host = new HostResolver(this.endpoint, names);
+    this.timeout = timeout;
+    this.headers = headers;
+  }
+
+  /**
+   * Reads {@code /metrics}.
+   *
+   * @param parser one of {@link MetricsReadings#parser}
+   */
+  public MetricsReading metrics(MetricsParser parser) throws SourceException, InterruptedException {
+    return get(
+        "/metrics",
+        answer -> {
+          requireOk(answer);
+          return MetricsReadings.of(parser.parse(answer.body()), answer.serverSeconds());
+        });
+  }
+
+  /** Reads {@code /debug/vars}, which only client URLs serve. */
+  public RaftReading raftStatus() throws SourceException, InterruptedException {
+    return get(
+        "/debug/vars",
+        answer -> {
+          requireOk(answer);
+          RaftReading raft = variables.parse(answer.body());
+          OptionalLong seconds = answer.serverSeconds();
+          return seconds.isPresent() ? raft.at(seconds.getAsLong()) : raft;
+        });
+  }
+
+  /** Reads {@code /health}: alarms, a leader and a linearizable read. */
+  public HealthReading health() throws SourceException, InterruptedException {
+    return get(
+        "/health",
+        answer -> {
+          if (answer.status() != 503) {
+            requireOk(answer);
+          }
+          return HealthParser.health(answer.status(), answer.body());
+        });
+  }
+
+  /** Reads the start of {@code /v2/keys}, which lists the top directory of the v2 store. */
+  public V2Store v2Store() throws SourceException, InterruptedException {
+    return get(
+        "/v2/keys",
+        answer -> {
+          // The list of keys begins within the first bytes, and its length has no limit.
+          String start = new String(answer.body().readNBytes(1024), StandardCharsets.UTF_8);
+          // Errors of the v2 API have a code. 401 means that v2 users exist, which 3.6 refuses too.
+          if (answer.status() == 401 && start.contains("\"errorCode\"")) {
+            return V2Store.IN_USE;
+          }
+          if (answer.status() != 200 || !start.contains("\"action\"")) {
+            return V2Store.HIDDEN;
+          }
+          return start.contains("\"nodes\"") ? V2Store.IN_USE : V2Store.EMPTY;
+        });
+  }
+
+  private static void requireOk(HttpResponse answer) throws SourceException, IOException {
+    if (answer.status() != 200) {
+      SourceException fault = StatusFault.of(answer);
+      answer.body().drain();
+      throw fault;
+    }
+  }
+
+  /** Requests a page and reads the answer, whatever its status. */
+  <T> T get(String path, Reading<T> reading) throws SourceException, InterruptedException {
+    try {
+      return answer(path, reading, System.nanoTime() + timeout.toNanos());
+    } catch (SourceException fault) {
+      throw at(path, fault);
+    } catch (IOException closed) {
+      throw at(path, TransportFault.of(endpoint, closed));
+    }
+  }
+
+  private SourceException at(String path, SourceException fault) {
+    return new SourceException(
+        fault.kind(), endpoint + path + ": " + fault.getMessage(), fault.getCause());
+  }
+
+  /** A kept connection was closed before an answer came. */
+  private static final class ClosedMeanwhileException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+  }
+
+  private <T> T answer(String path, Reading<T> reading, long deadline)
+      throws SourceException, InterruptedException, IOException {
+    SSLContext identity = endpoint.secure() ? tls.get() : null;
+    Connection kept = connections.kept(identity);
+    if (kept != null) {
+      try {
+        return exchange(kept, false, path, reading, deadline);
+      } catch (ClosedMeanwhileException unseen) {
+        // The request may be repeated: the member closed the connection before it received the
+        // first one.
+      }
+    }
+    Connection fresh = connected(identity, deadline);
+    try {
+      return exchange(fresh, true, path, reading, deadline);
+    } catch (SourceException failed) {
+      if (fresh.refusesIdentity() && servesGrpcAlone(identity, deadline)) {
+        throw TransportFault.of(endpoint, new Connection.Http2AloneException());
+      }
+      throw failed;
+    }
+  }
+
+  /**
+   * Whether a port with TLS serves gRPC and no other HTTP. Since 2024 gRPC servers close the
+   * connection of a client that does not offer HTTP/2 (grpc-go 1.67, ALPN), which looks as if they
+   * refused its certificate. So HTTP/2 is offered once, by one thread for all.
+   */
+  private boolean servesGrpcAlone(@Nullable SSLContext identity, long deadline)
+      throws InterruptedException, IOException {
+    if (!looking.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      return false;
+    }
+    try {
+      grpcAlone = grpcAlone || greetsInHttp2(identity, deadline);
+      return grpcAlone;
+    } finally {
+      looking.unlock();
+    }
+  }
+
+  private boolean greetsInHttp2(@Nullable SSLContext identity, long deadline)
+      throws InterruptedException, IOException {
+    Connection connection;
+    try {
+      connection = connected(identity, deadline);
+    } catch (SourceException gone) {
+      return false;
+    }
+    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+      connection.offerHttp2();
+      connection.shakeHands(endpoint.host(), endpoint.port());
+      return connection.greetsInHttp2() && !limit.expired();
+    } catch (IOException refused) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return false;
+    } finally {
+      connections.close(connection);
+    }
+  }
+
+  /** A connection to the first of the host's addresses that accepts one. */
+  private Connection connected(@Nullable SSLContext identity, long deadline)
+      throws SourceException, InterruptedException, IOException {
+    List<InetAddress> addresses = addresses(deadline);
+    SourceException fault = null;
+    for (int i = 0; i < addresses.size(); i++) {
+      long now = System.nanoTime();
+      long share = (deadline - now) / (addresses.size() - i);
+      Connection connection = connections.create(identity);
+      try {
+        connect(connection, addresses.get(i), share, timeout.toNanos() / addresses.size());
+        return connection;
+      } catch (SourceException failed) {
+        // A refusal is more informative than a missing route, which is usual for IPv6 on most
+        // machines.
+        fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
+      }
+    }
+    throw Objects.requireNonNull(fault);
+  }
+
+  /**
+   * Connects within {@code nanos}. Silence counts against the host only if it had half of {@code
+   * fullShare}: a slow lookup or a pause of this process may have used up the rest.
+   */
+  private void connect(Connection connection, InetAddress address, long nanos, long fullShare)
+      throws SourceException, InterruptedException {
+    try {
+      connection.connect(new InetSocketAddress(address, endpoint.port()), nanos);
+    } catch (IOException failure) {
+      connections.close(connection);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (!(failure instanceof SocketTimeoutException)) {
+        throw fault(connection, failure);
+      }
+      throw nanos >= fullShare / 2
+          ? TransportFault.unreachable(timeout, failure)
+          : TransportFault.unconnected(timeout, failure);
+    }
+    host.answered(address);
+  }
+
+  private List<InetAddress> addresses(long deadline) throws SourceException, InterruptedException {
+    try {
+      return host.addresses(deadline - System.nanoTime());
+    } catch (TimeoutException noAddress) {
+      throw TransportFault.unconnected(timeout, noAddress);
+    } catch (UnknownHostException unknown) {
+      throw TransportFault.of(endpoint, unknown);
+    }
+  }
+
+  private <T> T exchange(
+      Connection connection, boolean fresh, String path, Reading<T> reading, long deadline)
+      throws SourceException, InterruptedException, ClosedMeanwhileException {
+    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+      try {
+        if (fresh) {
+          connection.shakeHands(endpoint.host(), endpoint.port());
+        }
+        return reading.read(connection.send(request(path)));
+      } catch (IOException failure) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        if (!limit.expired() && !fresh && connection.stage() == Stage.ASKED) {
+          throw new ClosedMeanwhileException();
+        }
+        throw limit.expired() ? late(connection, failure) : fault(connection, failure);
+      } finally {
+        connections.giveBack(connection);
+      }
+    }
+  }
+
+  private String request(String path) {
+    return "GET "
+        + path
+        + " HTTP/1.1\r\nHost: "
+        + endpoint.authority()
+        + "\r\nUser-Agent: etcd-probe\r\n"
+        + headers
+        + "\r\n";
+  }
+
+  private SourceException late(Connection connection, IOException failure) {
+    return switch (connection.stage()) {
+      case HANDSHAKE -> TransportFault.unconnected(timeout, failure);
+      case ASKED -> TransportFault.unanswered(timeout, failure);
+      case ANSWERED -> TransportFault.late(timeout, failure);
+    };
+  }
+
+  private SourceException fault(Connection connection, IOException failure) {
+    // In TLS 1.3 a member rejects our certificate only after the handshake.
+    return connection.refusesIdentity()
+        ? TransportFault.tls(endpoint, failure)
+        : TransportFault.of(endpoint, failure);
+  }
+
+  /** Cancels the exchanges under way. */
+  @Override
+  public void close() {
+    connections.close();
+  }
+}

@@ -1,0 +1,127 @@
+package io.etcdprobe.watch.client.http;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.HostResolver;
+import io.etcdprobe.watch.client.access.NameService;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Reads the certificate at a member's peer URL with a TLS handshake, and sends nothing after it.
+ *
+ * <p>The certificate is not verified, because peers may have their own CA, and only its dates are
+ * used. The probe presents its client certificate. If the peer port does not accept that, etcd logs
+ * one rejected connection, but its certificate has been read by then.
+ */
+public final class PeerCertificates {
+
+  private final Credentials credentials;
+  private final Duration timeout;
+
+  /**
+   * @param timeout of the name lookup, and of the connection with its handshake
+   */
+  public PeerCertificates(Credentials credentials, Duration timeout) {
+    this.credentials = credentials;
+    this.timeout = timeout;
+  }
+
+  /**
+   * Returns the validity period of the chain at an https URL.
+   *
+   * @throws SourceException if no certificate was received; the message begins with the URL
+   */
+  public PeerCertificate read(String peerUrl) throws SourceException, InterruptedException {
+    String unusable = ClientUrl.unusable(peerUrl);
+    if (unusable != null) {
+      throw new SourceException(Kind.OTHER, peerUrl + ": " + unusable);
+    }
+    ClientUrl url = ClientUrl.of(peerUrl);
+    Recorder recorder = new Recorder();
+    String failure = "it sent no certificate";
+    try {
+      for (InetAddress address :
+          new HostResolver(url, NameService.SYSTEM).addresses(timeout.toNanos())) {
+        try {
+          shakeHands(url, address, recorder);
+        } catch (IOException failed) {
+          failure = OneLine.brief(String.valueOf(failed.getMessage()));
+        }
+        if (!recorder.chain.isEmpty()) {
+          return validity(recorder.chain);
+        }
+      }
+    } catch (UnknownHostException | TimeoutException unresolved) {
+      failure = "the name does not resolve";
+    }
+    throw new SourceException(Kind.TLS, peerUrl + ": " + failure);
+  }
+
+  private void shakeHands(ClientUrl url, InetAddress address, Recorder recorder)
+      throws IOException {
+    try (Socket socket = new Socket()) {
+      int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
+      socket.connect(new InetSocketAddress(address, url.port()), millis);
+      socket.setSoTimeout(millis);
+      try (SSLSocket tls =
+          (SSLSocket)
+              credentials
+                  .identity()
+                  .context(recorder)
+                  .getSocketFactory()
+                  .createSocket(socket, url.host(), url.port(), true)) {
+        tls.startHandshake();
+      }
+    }
+  }
+
+  private static PeerCertificate validity(List<X509Certificate> chain) {
+    X509Certificate own = chain.getFirst();
+    // With --peer-auto-tls, etcd signs its own certificate (transport/listener.go, SelfCert).
+    boolean automatic =
+        own.getIssuerX500Principal().equals(own.getSubjectX500Principal())
+            && own.getSubjectX500Principal().getName().equals("O=etcd");
+    return new PeerCertificate(
+        Collections.max(chain.stream().map(each -> each.getNotBefore().toInstant()).toList()),
+        Collections.min(chain.stream().map(each -> each.getNotAfter().toInstant()).toList()),
+        !automatic);
+  }
+
+  /** Accepts any server and keeps its chain. */
+  private static final class Recorder implements X509TrustManager {
+
+    List<X509Certificate> chain = List.of();
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] presented, String authType) {
+      chain = List.of(presented);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] presented, String authType)
+        throws CertificateException {
+      throw new CertificateException("not a server");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.etcdprobe.watch.client.http;
+
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.NameService;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.client.parse.VerdictParser;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+
+/** Reads the latest report from a sidecar's listener. */
+public final class SidecarHttp {
+
+  private static final String PAGE = "/api/v1/status";
+  private static final String INSPECT = "?inspect";
+
+  /** Longest age of a current report. A sidecar makes one each second or two. */
+  public static final Duration OLDEST = Duration.ofSeconds(30);
+
+  private SidecarHttp() {}
+
+  /**
+   * Reads the latest report, without a retry.
+   *
+   * @param credentials the credentials for the listener, and the trusted CAs
+   * @param address of the listener: scheme, host and port
+   * @param timeout of the exchange as a whole
+   * @param oldest age of a report that still counts, whole seconds
+   * @param inspect whether the sidecar should take new readings for its next reports
+   * @throws SourceException if there is none; the message is one line for the user
+   * @throws IllegalArgumentException if the address is no such URL; the message is for the user
+   */
+  public static SidecarVerdict lastVerdict(
+      Credentials credentials, URI address, Duration timeout, Duration oldest, boolean inspect)
+      throws SourceException, InterruptedException {
+    try (MemberHttp listener =
+        new MemberHttp(
+            credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
+      return listener.get(
+          inspect ? PAGE + INSPECT : PAGE, answer -> verdict(answer, oldest.toSeconds()));
+    } catch (SourceException fault) {
+      throw new SourceException(fault.kind(), explained(address, fault), fault);
+    }
+  }
+
+  private static String explained(URI address, SourceException fault) {
+    return fault.kind() == Kind.REFUSED
+        ? address
+            + ": no sidecar listens there: see that etcd-probe sidecar runs, and what its setting"
+            + " listen is"
+        : String.valueOf(fault.getMessage())
+            .replace(PAGE, "")
+            .replace(INSPECT, "")
+            .replace("the member", "the sidecar");
+  }
+
+  private static String login(Credentials credentials) {
+    String password = credentials.password();
+    if (password == null) {
+      return "";
+    }
+    byte[] both = (credentials.access().user() + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return "Authorization: Basic " + Base64.getEncoder().encodeToString(both) + "\r\n";
+  }
+
+  private static SidecarVerdict verdict(HttpResponse answer, long oldestSeconds)
+      throws SourceException, IOException {
+    switch (answer.status()) {
+      case 200 -> {}
+      case 401 ->
+          throw new SourceException(
+              Kind.UNAUTHENTICATED,
+              "the sidecar requires another user or password: give --user and --password-file");
+      case 503 ->
+          throw new SourceException(
+              Kind.UNAVAILABLE, "the sidecar has only just started; try again in some seconds");
+      // Plain HTTP to a port that speaks TLS.
+      case 400 -> throw StatusFault.of(answer);
+      default ->
+          throw new SourceException(
+              Kind.GARBAGE, "no etcd-probe sidecar answers there (status " + answer.status() + ")");
+    }
+    SidecarVerdict verdict = VerdictParser.parse(answer.body());
+    // Both times are of the sidecar's clock.
+    long age = answer.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
+    if (age > oldestSeconds) {
+      throw new SourceException(
+          Kind.UNAVAILABLE, "the sidecar has not judged for " + age + " s: it hangs, see its log");
+    }
+    return verdict;
+  }
+}

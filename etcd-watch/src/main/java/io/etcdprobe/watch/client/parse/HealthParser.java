@@ -1,0 +1,53 @@
+package io.etcdprobe.watch.client.parse;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.HealthReading;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.watch.client.parse.JsonSource.UnexpectedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the answer of {@code /health}, which is JSON. */
+public final class HealthParser {
+
+  /** An answer has a few tens of bytes. */
+  private static final int MAX_BYTES = 64 << 10;
+
+  private HealthParser() {}
+
+  /**
+   * Reads {@code {"health":"true","reason":""}}. 3.4 sends no reason.
+   *
+   * @param status of HTTP: 200 if healthy, 503 if not
+   * @throws SourceException if it is not etcd's
+   * @throws IOException if the stream fails
+   */
+  public static HealthReading health(int status, InputStream body)
+      throws SourceException, IOException {
+    byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw new SourceException(
+          Kind.TOO_LARGE, "the health check's answer is over 64 KiB; etcd's has a few lines");
+    }
+    Map<String, @Nullable Object> answer;
+    try {
+      answer = JsonTree.read(bytes, 0, bytes.length);
+    } catch (JsonProcessingException | UnexpectedException somethingElse) {
+      throw notEtcd(somethingElse);
+    }
+    Object reason = answer.getOrDefault("reason", "");
+    if (!(answer.get("health") instanceof String health) || !(reason instanceof String text)) {
+      throw notEtcd(null);
+    }
+    boolean healthy = status == 200 && health.equals("true");
+    return new HealthReading(healthy, healthy ? "" : OneLine.brief(text));
+  }
+
+  private static SourceException notEtcd(@Nullable Exception cause) {
+    return new SourceException(
+        Kind.NOT_ETCD, "the answer is not that of etcd's health check", cause);
+  }
+}

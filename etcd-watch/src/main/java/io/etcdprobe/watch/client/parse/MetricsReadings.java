@@ -1,0 +1,97 @@
+package io.etcdprobe.watch.client.parse;
+
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** Reads from a metrics page all that the judgement needs. {@link EtcdMetric} lists it. */
+public final class MetricsReadings {
+
+  /** The label by which each of these metrics is divided. */
+  private static final Map<String, Set<String>> BY_LABEL =
+      Map.of(
+          "To", EtcdMetric.BY_RECEIVER,
+          "From", EtcdMetric.BY_SENDER,
+          "Remote", EtcdMetric.BY_REMOTE,
+          "server_id", EtcdMetric.BY_SERVER,
+          "server_version", EtcdMetric.BY_VERSION,
+          "cluster_version", EtcdMetric.BY_CLUSTER_VERSION,
+          "action", EtcdMetric.BY_ACTION);
+
+  private MetricsReadings() {}
+
+  /** The parser of all that the judgement needs. One is enough for all members. */
+  public static MetricsParser parser() {
+    return new MetricsParser(wantedFamilies(), sparseFamilies());
+  }
+
+  /** The same for the members of hundreds of clusters. */
+  public static MetricsParser parserOfMany() {
+    return MetricsParser.ofMany(wantedFamilies(), sparseFamilies());
+  }
+
+  private static Set<String> sparseFamilies() {
+    Set<String> sparse = new HashSet<>(EtcdMetric.BY_CODE);
+    sparse.addAll(EtcdMetric.IN_PART);
+    return sparse;
+  }
+
+  private static Set<String> wantedFamilies() {
+    Set<String> wanted = new HashSet<>(EtcdMetric.VALUES);
+    BY_LABEL.values().forEach(wanted::addAll);
+    wanted.addAll(EtcdMetric.BY_CODE);
+    wanted.addAll(EtcdMetric.IN_PART);
+    wanted.addAll(EtcdMetric.HISTOGRAMS);
+    wanted.addAll(EtcdMetric.HISTOGRAMS_BY_RECEIVER);
+    return wanted;
+  }
+
+  /**
+   * What a page has on a member.
+   *
+   * @param serverSeconds the member's clock when its answer began, whole seconds since the epoch;
+   *     empty if the answer has no time
+   */
+  public static MetricsReading of(MetricsPage page, OptionalLong serverSeconds) {
+    Map<String, Double> values = new HashMap<>();
+    for (String family : EtcdMetric.VALUES) {
+      page.value(family).ifPresent(value -> values.put(family, value));
+    }
+    if (page.has(EtcdMetric.SENT)) {
+      Map<String, Double> sent = page.byLabel(EtcdMetric.SENT, "grpc_method");
+      values.put(EtcdMetric.SNAPSHOT_MESSAGES, sent.getOrDefault("Snapshot", 0.0));
+    }
+    Map<String, Map<String, Double>> byLabel = new HashMap<>();
+    BY_LABEL.forEach(
+        (label, families) ->
+            families.forEach(family -> byLabel.put(family, page.byLabel(family, label))));
+    for (String family : EtcdMetric.BY_CODE) {
+      byLabel.put(family, page.byLabel(family, "grpc_code", "grpc_type", "unary"));
+    }
+    Map<String, Buckets> histograms = new HashMap<>();
+    for (String family : EtcdMetric.HISTOGRAMS) {
+      page.histogram(family).ifPresent(reading -> histograms.put(family, buckets(reading)));
+    }
+    Map<String, Map<String, Buckets>> histogramsByLabel = new HashMap<>();
+    for (String family : EtcdMetric.HISTOGRAMS_BY_RECEIVER) {
+      Map<String, Buckets> peers = new HashMap<>();
+      page.histograms(family, "To").forEach((peer, reading) -> peers.put(peer, buckets(reading)));
+      histogramsByLabel.put(family, peers);
+    }
+    return new MetricsReading(
+        values,
+        byLabel,
+        histograms,
+        histogramsByLabel,
+        serverSeconds.isPresent() ? serverSeconds.getAsLong() : null);
+  }
+
+  private static Buckets buckets(HistogramReading reading) {
+    return Buckets.of(reading.upperBounds(), reading.cumulativeCounts(), reading.sum());
+  }
+}

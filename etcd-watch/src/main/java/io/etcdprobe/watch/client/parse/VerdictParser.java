@@ -1,0 +1,60 @@
+package io.etcdprobe.watch.client.parse;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.etcdprobe.core.common.json.MismatchException;
+import io.etcdprobe.core.common.json.RecordType;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.watch.client.parse.JsonSource.UnexpectedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads {@code /api/v1/status} of a sidecar, as far as it is about the cluster. */
+public final class VerdictParser {
+
+  /** A page about three members has about 10 KB. */
+  private static final long MAX_BYTES = 4L << 20;
+
+  private static final String SCHEMA = "etcd-probe/sidecar/v1";
+
+  private VerdictParser() {}
+
+  /**
+   * Reads one page to its end.
+   *
+   * @throws SourceException if it is not a sidecar's, or has what this version does not know
+   * @throws IOException if the stream fails
+   */
+  public static SidecarVerdict parse(InputStream in) throws SourceException, IOException {
+    try (JsonParser json = JsonSource.of(new BoundedInput(in, MAX_BYTES))) {
+      json.nextToken();
+      Map<String, @Nullable Object> page = JsonTree.read(json);
+      JsonSource.end(json);
+      if (!SCHEMA.equals(page.get("schema"))) {
+        throw new UnexpectedException();
+      }
+      WatchReport watch = (WatchReport) RecordType.of(WatchReport.class).read(page);
+      return new SidecarVerdict(page.get("member") instanceof String member ? member : "", watch);
+    } catch (MismatchException mismatch) {
+      throw mismatch.isOfLaterVersion()
+          ? new SourceException(
+              Kind.GARBAGE,
+              "the sidecar's answer has what this version does not know; use the same version of"
+                  + " etcd-probe for both",
+              mismatch)
+          : garbage(mismatch);
+    } catch (BoundedInput.ExceededException
+        | JsonProcessingException
+        | UnexpectedException somethingElse) {
+      throw garbage(somethingElse);
+    }
+  }
+
+  private static SourceException garbage(Exception cause) {
+    return new SourceException(Kind.GARBAGE, "the answer is not that of etcd-probe sidecar", cause);
+  }
+}

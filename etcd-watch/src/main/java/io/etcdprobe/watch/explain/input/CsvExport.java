@@ -1,0 +1,95 @@
+package io.etcdprobe.watch.explain.input;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import io.etcdprobe.watch.explain.input.StoredLine.Taker;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * Finds the lines of logs in a CSV file whose first line names the columns.
+ *
+ * @param taker takes what it finds
+ */
+public record CsvExport(Taker taker) {
+
+  private static final String SEPARATORS = ",;\t";
+
+  /**
+   * Whether a file is such a CSV, by its beginning: the first line has names, one of them that of a
+   * column with the lines.
+   */
+  public static boolean begins(String head) {
+    String names = head.lines().findFirst().orElse("");
+    String[] columns = names.split("[" + SEPARATORS + "]", -1);
+    return names.length() < head.length()
+        && names.length() < 2_000
+        && List.of(columns).stream()
+            .map(CsvExport::unquoted)
+            .allMatch(name -> name.matches("[@_A-Za-z][\\w .@\\[\\]()/-]{0,80}"))
+        && List.of(columns).stream()
+            .map(CsvExport::unquoted)
+            .anyMatch(name -> FieldMeaning.of("", name) == FieldMeaning.MESSAGE);
+  }
+
+  private static String unquoted(String name) {
+    return name.strip().replaceAll("^\"|\"$", "");
+  }
+
+  private static char separator(String names) {
+    return (char)
+        SEPARATORS.chars().filter(each -> names.indexOf(each) >= 0).findFirst().orElse(',');
+  }
+
+  /**
+   * Reads a file to its end and leaves it open.
+   *
+   * @param head its beginning
+   * @throws IOException if the stream fails, or is no CSV from some place on; what was before
+   *     counts
+   */
+  public void read(InputStream in, String head) throws IOException {
+    List<String> names = List.of();
+    try (CsvReader<CsvRecord> rows =
+        CsvReader.builder()
+            .fieldSeparator(separator(head.lines().findFirst().orElse("")))
+            .allowExtraFields(true)
+            .allowMissingFields(true)
+            .allowExtraCharsAfterClosingQuote(true)
+            .ofCsvRecord(new Unclosed(in))) {
+      for (CsvRecord row : rows) {
+        if (names.isEmpty()) {
+          names = row.getFields();
+        } else {
+          row(names, row);
+        }
+      }
+    } catch (CsvParseException | UncheckedIOException broken) {
+      throw new IOException(broken.getMessage(), broken);
+    }
+  }
+
+  private void row(List<String> names, CsvRecord row) throws IOException {
+    StoredFields fields = new StoredFields("");
+    for (int column = 0; column < Math.min(names.size(), row.getFieldCount()); column++) {
+      fields.add(names.get(column), row.getField(column), true, row.getStartingLineNumber());
+    }
+    fields.end(row.getStartingLineNumber());
+    fields.give(taker);
+  }
+
+  /** Whoever opened a stream closes it. */
+  private static final class Unclosed extends FilterInputStream {
+
+    Unclosed(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public void close() {}
+  }
+}

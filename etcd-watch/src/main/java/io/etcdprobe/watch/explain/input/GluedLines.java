@@ -1,0 +1,88 @@
+package io.etcdprobe.watch.explain.input;
+
+import io.etcdprobe.watch.explain.input.WrappedLines.Taker;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the lines of capnslog in a text that a mail program or a form has set anew: it took out the
+ * ends of the lines and put in its own. Each line begins with its time. Use from one thread.
+ */
+public final class GluedLines {
+
+  private static final int LONGEST = 1 << 16;
+
+  /** {@code 2026-12-01 06:30:00.123456 W | }. */
+  private static final Pattern BEGIN =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} [A-Z] \\| ");
+
+  /** The same right behind the end of the line before. */
+  private static final Pattern GLUED = Pattern.compile("[\\w\\]!)]" + BEGIN.pattern());
+
+  private record Part(int from, long line) {}
+
+  private final Taker taker;
+  private final StringBuilder text = new StringBuilder();
+  private final Deque<Part> parts = new ArrayDeque<>();
+
+  /** Creates a reader for a file. */
+  public GluedLines(Taker taker) {
+    this.taker = taker;
+  }
+
+  /** Whether a file is such a text, by its beginning. */
+  public static boolean begins(String head) {
+    return head.contains(" | ")
+        && GLUED.matcher(head.replaceAll("\\s+", " ")).results().limit(2).count() > 1;
+  }
+
+  /** Takes a line as it stands in the file. */
+  public void line(String line, long number) throws IOException {
+    parts.add(new Part(text.length(), number));
+    text.append(line.strip()).append(' ');
+    Matcher begin = BEGIN.matcher(text);
+    int from = 0;
+    while (begin.find()) {
+      give(from, begin.start());
+      from = begin.start();
+    }
+    if (text.length() - from > LONGEST) {
+      give(from, text.length());
+      from = text.length();
+    }
+    cut(from);
+  }
+
+  /** Gives the last line away. */
+  public void end() throws IOException {
+    give(0, text.length());
+    cut(text.length());
+  }
+
+  private void give(int from, int to) throws IOException {
+    while (parts.size() > 1 && second().from <= from) {
+      parts.removeFirst();
+    }
+    if (to > from) {
+      taker.line(text.substring(from, to).strip(), parts.getFirst().line);
+    }
+  }
+
+  private Part second() {
+    return parts.stream().skip(1).findFirst().orElseThrow();
+  }
+
+  private void cut(int from) {
+    while (parts.size() > 1 && second().from <= from) {
+      parts.removeFirst();
+    }
+    text.delete(0, from);
+    Deque<Part> left = new ArrayDeque<>();
+    parts.forEach(part -> left.add(new Part(Math.max(0, part.from - from), part.line)));
+    parts.clear();
+    parts.addAll(left);
+  }
+}

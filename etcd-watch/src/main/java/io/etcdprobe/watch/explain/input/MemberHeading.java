@@ -1,0 +1,197 @@
+package io.etcdprobe.watch.explain.input;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Lines between the logs of several members in one file, which name the member whose log follows:
+ * {@code ==> m1.log <==} of tail, {@code ### etcd-1} and {@code m1:} of a ticket, or the command
+ * that was copied with its output. Use from one thread.
+ */
+public final class MemberHeading {
+
+  private static final int LONGEST = 200;
+
+  private static final Pattern TAIL = Pattern.compile("==> (?:.*/)?([^/]+) <==");
+
+  /** {@code kubectl cluster-info dump}. */
+  private static final Pattern DUMP =
+      Pattern.compile("=+ START logs for container .* of pod (?:.*/)?(\\S+) =+");
+
+  /** Ansible's line before the output of a host. */
+  private static final Pattern ANSIBLE =
+      Pattern.compile("(\\S+) \\| (?:CHANGED|SUCCESS|FAILED) \\| rc=\\d+ >>");
+
+  /** The name of a pod or a container, alone or as the title of a part that GitHub folds. */
+  private static final Pattern POD =
+      Pattern.compile("(?:<details>)?(?:<summary>)?(etcd-[\\w.-]*\\d[\\w.-]*)(?:</summary>)?");
+
+  /** A command behind a prompt, which may name its host. */
+  private static final Pattern PROMPT =
+      Pattern.compile("(?:\\[?[\\w.-]+@([\\w.-]+)[: ][^#$]*[#$]|\\$) (.*)");
+
+  /**
+   * Options whose value names no member: of ssh, and of the programs that print containers' logs.
+   */
+  private static final Pattern OPTION_WITH_VALUE =
+      Pattern.compile("-[ilopFJnc]|--(?:namespace|container|selector|context|kubeconfig)");
+
+  private static final Pattern KUBECTL = Pattern.compile("(?:.*[/.])?(?:kubectl|oc)(?:\\.exe)?|k");
+  private static final Pattern ENGINE = Pattern.compile("(?:.*/)?(?:docker|podman|crictl|nerdctl)");
+  private static final Pattern PRINTS_FILE = Pattern.compile("z?cat|z?grep|head|tail|less");
+
+  /** A file in the working directory with a number in its name, which somebody has collected. */
+  private static final Pattern COLLECTED =
+      Pattern.compile("[A-Za-z][\\w-]*\\d[\\w-]*\\.(?:log|txt)");
+
+  /** What people call a member instead of its name. */
+  private static final Pattern ROLE =
+      Pattern.compile("(?i)\\b(?:leader|follower|(?:an)?other (?:node|member))\\b");
+
+  /** Marks of a title around a few words, or a colon behind them. */
+  private static final Pattern TITLE =
+      Pattern.compile("(?:[#*=>`\\[-]+ *([^#*=`\\]]+?):?[ *=`\\]:-]*|([^:]{1,40}):)");
+
+  /** A name has a digit or ends like a file; "leader" and "before the restart" may be anything. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?<![\\w.-])((?:[A-Za-z][\\w.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}|[\\w-]+\\.log))(?![\\w-])");
+
+  /** Stands for a name where a title has none: {@code Node 3}. */
+  private static final Pattern NUMBERED =
+      Pattern.compile("\\b((?i:node|member|master|server|host) \\d{1,2})(?![\\w-]|\\.\\d)");
+
+  private String member = "";
+
+  /** The marks before the last title that named a member, such as {@code ###}. */
+  private String marks = "";
+
+  /** Begins a file. */
+  public void forget() {
+    member = "";
+    marks = "";
+  }
+
+  /** The member whose lines follow; empty before the first heading. */
+  public String member() {
+    return member;
+  }
+
+  /** Whether a line may be one, at a glance. */
+  public static boolean maybe(byte[] bytes, int from, int to) {
+    if (to - from < 3 || to - from > LONGEST) {
+      return false;
+    }
+    byte first = bytes[from];
+    byte last = bytes[to - 1];
+    return "#*=>-[`$<e".indexOf(first) >= 0 || ":*>".indexOf(last) >= 0 || prompt(bytes, from, to);
+  }
+
+  private static boolean prompt(byte[] bytes, int from, int to) {
+    for (int at = from; at + 1 < to; at++) {
+      if ((bytes[at] == '#' || bytes[at] == '$') && bytes[at + 1] == ' ') {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Takes a line that may be a heading. One that names nobody ends the part of the member before
+   * it, since a wrong name is worse than none.
+   *
+   * @param number of the line in the file, from 1
+   */
+  public void line(String line, long number) {
+    String text = line.strip();
+    String unnamed = member.isEmpty() ? "" : "the member below line " + number;
+    for (Pattern whole : new Pattern[] {TAIL, DUMP, ANSIBLE, POD}) {
+      Matcher match = whole.matcher(text);
+      if (match.matches()) {
+        member = match.group(1);
+        return;
+      }
+    }
+    Matcher prompt = PROMPT.matcher(text);
+    Matcher title = TITLE.matcher(text);
+    String quoted = text.contains(" logs ") ? ofCommand(text, "").orElse("") : "";
+    if (prompt.matches()) {
+      member =
+          ofCommand(prompt.group(2), Objects.requireNonNullElse(prompt.group(1), member))
+              .orElse(unnamed);
+    } else if (!quoted.isEmpty()) {
+      member = quoted;
+    } else if (title.matches()) {
+      int words = title.group(1) == null ? 2 : 1;
+      String before = text.substring(0, title.start(words));
+      List<String> names = names(NAME, title.group(words));
+      names = names.isEmpty() ? names(NUMBERED, title.group(words)) : names;
+      if (names.size() == 1) {
+        member = names.getFirst();
+        marks = before;
+      } else if (names.size() > 1
+          || ROLE.matcher(text).find()
+          || (!before.isEmpty() && before.equals(marks))) {
+        member = unnamed;
+      }
+    }
+  }
+
+  private static List<String> names(Pattern name, String title) {
+    return name.matcher(title).results().map(found -> found.group(1)).toList();
+  }
+
+  /**
+   * The member whose log a command prints; empty if it prints several, or a pod's without naming
+   * it.
+   *
+   * @param host where it was typed
+   */
+  private static Optional<String> ofCommand(String command, String host) {
+    List<String> words = operands(command.split("\\|", 2)[0]);
+    int ssh = words.indexOf("ssh");
+    String where =
+        ssh < 0 || ssh + 1 == words.size() ? host : words.get(ssh + 1).replaceFirst(".*@", "");
+    int logs = words.indexOf("logs");
+    Optional<String> container =
+        logs < 0
+            ? Optional.empty()
+            : words.stream()
+                .skip(logs)
+                .filter(word -> word.contains("etcd") && !word.equals("etcd"))
+                .findFirst();
+    if (logs >= 0 && words.stream().anyMatch(KUBECTL.asMatchPredicate())) {
+      return container;
+    }
+    if (words.stream().anyMatch(ENGINE.asMatchPredicate())) {
+      return container.or(() -> Optional.of(where));
+    }
+    boolean prints = words.stream().anyMatch(PRINTS_FILE.asMatchPredicate());
+    List<String> files =
+        words.stream().filter(word -> prints && COLLECTED.matcher(word).matches()).toList();
+    return files.size() > 1
+        ? Optional.empty()
+        : Optional.of(files.isEmpty() ? where : files.getFirst());
+  }
+
+  /** The words of a command without its options. */
+  private static List<String> operands(String command) {
+    List<String> operands = new ArrayList<>();
+    String before = "";
+    for (String word : command.strip().split("[\\s\"'`]+", -1)) {
+      // Behind "logs", -p asks for the previous container.
+      boolean value =
+          OPTION_WITH_VALUE.matcher(before).matches()
+              && !(before.equals("-p") && operands.contains("logs"));
+      if (!value && !word.startsWith("-")) {
+        operands.add(word);
+      }
+      before = word;
+    }
+    return operands;
+  }
+}

@@ -1,0 +1,83 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.watch.explain.input.TarArchive;
+import io.etcdprobe.watch.explain.metrics.QueryAnswer;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** What a file is, by its beginning. */
+enum FileType {
+  /** A log, or lines of anything else. */
+  LINES,
+  /** A page of metrics, a dump of them, or the answer of a server with one. */
+  METRICS,
+  /** The answer of a Prometheus to a query of series. */
+  QUERY,
+  /** A tar archive. */
+  TAR,
+  /** A zip archive. */
+  ZIP,
+  /** Packed by bzip2, which is not read. */
+  PACKED,
+  /** What another command of ours wrote, as one object. */
+  RESULT;
+
+  private static final int MARKED = Decompression.HEAD_BYTES;
+  private static final int FIRST_LINES = 20;
+
+  private static final Pattern SAMPLE =
+      Pattern.compile("[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
+
+  /** {@code disk}, {@code preflight} and others begin so; a watch writes no space there. */
+  private static final Pattern OURS = Pattern.compile("\\{\\s+\"schema\" : \"etcd-probe/");
+
+  /**
+   * Returns the beginning and leaves the stream where it was. Of a truncated stream it returns what
+   * there is; the reader of the content then gets the error.
+   */
+  static String head(BufferedInputStream in) throws IOException {
+    in.mark(MARKED);
+    byte[] head = new byte[MARKED];
+    int length = 0;
+    try {
+      for (int got = 0; got >= 0 && length < MARKED; length += Math.max(0, got)) {
+        got = in.read(head, length, MARKED - length);
+      }
+    } catch (IOException truncated) {
+      if (length == 0) {
+        throw truncated;
+      }
+    }
+    in.reset();
+    return new String(head, 0, length, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Looks at the beginning and leaves the stream where it was. */
+  static FileType of(BufferedInputStream in) throws IOException {
+    String text = head(in);
+    if (text.startsWith("PK\3\4")) {
+      return ZIP;
+    }
+    if (text.startsWith("BZh")) {
+      return PACKED;
+    }
+    if (TarArchive.begins(text)) {
+      return TAR;
+    }
+    if (OURS.matcher(text).lookingAt()) {
+      return RESULT;
+    }
+    if (QueryAnswer.begins(text)) {
+      return QUERY;
+    }
+    boolean metrics =
+        text.startsWith("HTTP/")
+            || text.startsWith("# HELP ")
+            || text.startsWith("# TYPE ")
+            || text.startsWith("{__name__=\"")
+            || text.lines().limit(FIRST_LINES).anyMatch(SAMPLE.asMatchPredicate());
+    return metrics ? METRICS : LINES;
+  }
+}

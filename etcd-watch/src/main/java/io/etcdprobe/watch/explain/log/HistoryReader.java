@@ -1,0 +1,359 @@
+package io.etcdprobe.watch.explain.log;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Working;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.IncidentJudge;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.MemberDirectory;
+import io.etcdprobe.core.explain.SourceSummary;
+import io.etcdprobe.core.explain.source.ProcessTotals;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.source.SourceFacts.Kind;
+import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.explain.input.TarArchive;
+import io.etcdprobe.watch.explain.input.Utf16Input;
+import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
+import io.etcdprobe.watch.explain.metrics.PrometheusServer;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads files and folders of the past, whatever mixture of logs and metrics they are, and explains
+ * them. Use from one thread.
+ */
+public final class HistoryReader {
+
+  /** A must-gather of a large cluster has some tens of thousands. */
+  static final int MAX_FILES = 200_000;
+
+  private static final int DEEPEST = 40;
+
+  private static final String TRUNCATED = "breaks off: ";
+
+  /** An archive may contain itself. */
+  private static final int MOST_ARCHIVES = 4;
+
+  /** Who copies lines about trouble out of a log takes those of some minutes. */
+  private static final long EXCERPT_NANOS = 600_000_000_000L;
+
+  /**
+   * What the user knows.
+   *
+   * @param zone of times that name none
+   * @param fromNanos what was before this time, since the epoch, is left out
+   * @param toNanos what was after this time is left out
+   * @param timing of the cluster; null to take it from the sources
+   */
+  public record Given(ZoneId zone, long fromNanos, long toNanos, @Nullable ElectionTiming timing) {}
+
+  private final Given given;
+  private final EventStore events = new EventStore();
+  private final LogReader logs;
+  private final List<SourceFacts> sources = new ArrayList<>();
+  private final MetricsSources metrics = new MetricsSources();
+
+  /** The first file of a folder in which a client of etcd complains. */
+  private @Nullable SourceFacts client;
+
+  /** How many files of folders and archives have nothing of etcd. */
+  private int passed;
+
+  /** How many of these could not be read, and the first one with the reason. */
+  private int unread;
+
+  private String firstUnread = "";
+
+  /** How many archives are around the file that is being read. */
+  private int archives;
+
+  /** Creates a reader that has read nothing. */
+  public HistoryReader(Given given) {
+    this.given = given;
+    this.logs = new LogReader(events, given.zone(), given.fromNanos(), given.toNanos());
+  }
+
+  /**
+   * Reads a file, or all files of a folder and those below it. Links that lead out of the folder
+   * are not followed, as they could lead to files that their owner may not read.
+   *
+   * @throws IOException if there is no such file, or it cannot be opened
+   */
+  public void read(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
+      add(file(path, path.toString()));
+      return;
+    }
+    Path folder = path.toRealPath();
+    List<Path> files;
+    try (Stream<Path> walk = Files.walk(folder, DEEPEST)) {
+      files =
+          walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
+              .limit(MAX_FILES)
+              .sorted()
+              .toList();
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    }
+    long out = files.stream().filter(each -> leadsOut(each, folder)).count();
+    if (out > 0) {
+      sources.add(
+          SourceFacts.unread(
+              path.toString(),
+              "has "
+                  + (out == 1 ? "a link that leads" : out + " links that lead")
+                  + " out of it: not followed; give what is there too"));
+    }
+    int before = passed;
+    for (Path each : files) {
+      if (!Files.isRegularFile(each, NOFOLLOW_LINKS)) {
+        continue;
+      }
+      String name = folder.relativize(each).toString();
+      SourceFacts facts;
+      try {
+        facts = file(each, name);
+      } catch (IOException unreadable) {
+        facts = SourceFacts.unread(name, "cannot be read");
+      }
+      among(facts);
+    }
+    if (passed > before) {
+      add(others(path.toString(), passed - before));
+    }
+  }
+
+  /** Takes one of many files. Most have nothing of etcd. */
+  private void among(@Nullable SourceFacts facts) {
+    if (facts == null) {
+      return;
+    }
+    if (facts.useful()) {
+      sources.add(facts);
+    } else {
+      passed++;
+      String problem = facts.problem();
+      if (problem != null
+          && (facts.kind() == Kind.OTHER || problem.startsWith(TRUNCATED))
+          && unread++ == 0) {
+        firstUnread = facts.name() + " " + problem;
+      }
+      client = client == null && facts.client() != null ? facts : client;
+    }
+  }
+
+  private static SourceFacts others(String where, int files) {
+    return SourceFacts.unread(
+        where + ": " + files + (files == 1 ? " other file" : " other files"), null);
+  }
+
+  /** Adds what the user gave, with the first file in it that could not be read. */
+  private void add(@Nullable SourceFacts facts) {
+    if (facts == null) {
+      return;
+    }
+    String problem =
+        "of which %d %s not read: %s".formatted(unread, unread == 1 ? "was" : "were", firstUnread);
+    boolean all = unread == 0 || facts.problem() != null;
+    sources.add(all ? facts : SourceFacts.unread(facts.name(), problem));
+    unread = 0;
+  }
+
+  /** What is left to report of an archive; null if each of its files is a source by itself. */
+  private @Nullable SourceFacts archive(FileType type, InputStream in, String name, String path) {
+    if (archives == MOST_ARCHIVES) {
+      return SourceFacts.unread(name, "is an archive deep within others; unpack it");
+    }
+    int before = passed;
+    int listed = sources.size();
+    archives++;
+    try {
+      TarArchive.Taker taker = (file, content) -> among(content(content, file, path + '/' + file));
+      if (type == FileType.ZIP) {
+        Decompression.unzip(in, taker);
+      } else {
+        TarArchive.read(in, taker);
+      }
+    } catch (IOException cut) {
+      return SourceFacts.unread(name, TRUNCATED + Decompression.reason(cut));
+    } finally {
+      archives--;
+    }
+    return passed == before && sources.size() > listed ? null : others(name, passed - before);
+  }
+
+  /** Whether it is a link to something outside. What is inside is read without the link. */
+  private static boolean leadsOut(Path each, Path folder) {
+    try {
+      return Files.isSymbolicLink(each) && !each.toRealPath().startsWith(folder);
+    } catch (IOException nowhere) {
+      return false;
+    }
+  }
+
+  private @Nullable SourceFacts file(Path path, String name) throws IOException {
+    try (InputStream raw = Files.newInputStream(path)) {
+      return content(raw, name, path.toString());
+    }
+  }
+
+  /**
+   * Reads a stream to its end and leaves it open.
+   *
+   * @param name for people
+   */
+  public void read(InputStream raw, String name) {
+    add(content(raw, name, name));
+  }
+
+  private @Nullable SourceFacts content(InputStream raw, String name, String path) {
+    BufferedInputStream in;
+    FileType content;
+    try {
+      in = Utf16Input.decoded(Decompression.of(raw, archives > 0));
+      content = FileType.of(in);
+    } catch (IOException broken) {
+      return SourceFacts.unread(name, Decompression.reason(broken));
+    }
+    return switch (content) {
+      case METRICS -> metrics.pages(in, name, path);
+      case QUERY -> metrics.answer(in, name, path);
+      case LINES -> log(in, name, path);
+      case TAR, ZIP -> archive(content, in, name, path);
+      case PACKED -> SourceFacts.unread(name, "is packed in a way that is not known; unpack it");
+      case RESULT ->
+          SourceFacts.unread(name, "is a result of etcd-probe, not the past of a cluster");
+    };
+  }
+
+  private SourceFacts log(BufferedInputStream in, String name, String path) {
+    String problem;
+    try {
+      logs.read(in, name, path);
+      problem = logs.problem();
+    } catch (IOException cut) {
+      problem = TRUNCATED + Decompression.reason(cut);
+    }
+    return new SourceFacts(
+        name, Kind.LOG, logs.lines(), logs.understood(), problem, logs.client(), logs.error());
+  }
+
+  /**
+   * Reads what a Prometheus has of the given time.
+   *
+   * @param selector further matchers, such as {@code cluster="prod"}; empty for none
+   * @throws SourceException with a line for the user if it does not answer as it should
+   */
+  public void read(PrometheusServer server, String selector) throws SourceException {
+    sources.add(metrics.server(server, selector, given.fromNanos(), given.toNanos()));
+  }
+
+  /** Explains all that was read. Call it once. */
+  public Explanation explain(String toolVersion) {
+    if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
+      sources.add(client);
+    }
+    List<SourceSummary> summaries = new ArrayList<>(logs.summaries());
+    ElectionTiming known =
+        given.timing() == null
+            ? new MemberDirectory(summaries, logs.peers()).timing()
+            : given.timing();
+    ElectionTiming timing = known == null ? ElectionTiming.DEFAULT : known;
+    List<ProcessTotals> totals = new ArrayList<>();
+    List<Scraped> scraped = metrics.members();
+    for (Scraped each : scraped) {
+      SourceSummary summary =
+          new ScrapeReader(given, events, timing, totals)
+              .read(each.target(), (from, to) -> metrics.scrapesOfOthers(each, from, to));
+      if (summary != null) {
+        // Peers know a member that was replaced by its own identifier.
+        each.target().memberIds().stream()
+            .filter(id -> !id.equals(summary.id()))
+            .map(summary::formerly)
+            .forEach(summaries::add);
+        summaries.add(summary);
+      }
+    }
+    MemberDirectory directory = new MemberDirectory(summaries, logs.peers());
+    UnaryOperator<String> names = key -> logs.member(key, directory::name);
+    EventStore named = events.named(names);
+    Set<String> unmeasured = names(scraped, directory, false);
+    // Somebody may have saved each metric in a file of its own.
+    unmeasured.removeAll(names(scraped, directory, true));
+    List<MemberCoverage> members =
+        directory.members().stream()
+            .map(each -> unmeasured.contains(each.member()) ? each.withoutDisk() : each)
+            .toList();
+    Working working = working(summaries);
+    boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
+    List<Incident> incidents =
+        new IncidentJudge(timing, excerpt)
+                .judge(
+                    named, MemberCoverage.withUnknown(members, named.events()), directory.others())
+                .stream()
+                .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
+                .toList();
+    return new Explanation(
+        Tool.version(toolVersion),
+        sources,
+        members.stream().map(each -> each.between(given.fromNanos(), given.toNanos())).toList(),
+        directory.others(),
+        timing,
+        known != null,
+        logs.showElections() || summaries.stream().anyMatch(each -> !each.log()),
+        summaries.stream().anyMatch(each -> each.present() && !each.zoned()),
+        named.dropped(),
+        working,
+        totals,
+        incidents);
+  }
+
+  /** The members whose metrics have how long each fdatasync took, or do not. */
+  private static Set<String> names(
+      List<Scraped> scraped, MemberDirectory directory, boolean measured) {
+    return scraped.stream()
+        .filter(each -> each.target().hasFdatasyncs() == measured)
+        .map(each -> directory.name(each.target().key()))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** How long the time is that all sources cover together. */
+  private static double nanos(List<SourceSummary> summaries) {
+    return summaries.stream()
+        .map(SourceSummary::time)
+        .reduce(TimeRange::and)
+        .map(TimeRange::nanos)
+        .orElse(0.0);
+  }
+
+  /** Whether a member's lines show that the cluster worked, and cover the time. */
+  private Working working(List<SourceSummary> summaries) {
+    List<SourceSummary> covering =
+        summaries.stream()
+            .filter(each -> each.present() && each.covers(given.fromNanos(), given.toNanos()))
+            .toList();
+    if (covering.isEmpty()) {
+      return Working.NOT_COVERED;
+    }
+    return covering.stream().anyMatch(SourceSummary::worked) ? Working.SHOWN : Working.NOT_SHOWN;
+  }
+}

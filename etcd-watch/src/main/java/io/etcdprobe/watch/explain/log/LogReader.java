@@ -1,0 +1,396 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.PeerNames;
+import io.etcdprobe.core.explain.SourceSummary;
+import io.etcdprobe.core.explain.source.ClientCounter;
+import io.etcdprobe.core.explain.source.ClientLogError;
+import io.etcdprobe.core.explain.source.LoggedError;
+import io.etcdprobe.watch.explain.input.CsvExport;
+import io.etcdprobe.watch.explain.input.GluedLines;
+import io.etcdprobe.watch.explain.input.JsonExport;
+import io.etcdprobe.watch.explain.input.LogfmtLine;
+import io.etcdprobe.watch.explain.input.MemberHeading;
+import io.etcdprobe.watch.explain.input.StoredLine;
+import io.etcdprobe.watch.explain.input.WrappedLines;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads etcd's logs line by line. Lines may come in any order. What is not etcd's passes. It keeps
+ * one buffer, however long the log is, and cuts lines that are longer than that: etcd's are not.
+ * Use from one thread.
+ */
+public final class LogReader {
+
+  /** A time in whole seconds may be so much later. */
+  private static final long COARSE_NANOS = 999_999_999;
+
+  private static final SearchText LOGFMT = SearchText.of(LogfmtLine.FIELD);
+  private static final SearchText LOGFMT_MESSAGE = SearchText.of("msg=");
+  private static final SearchText TIME = SearchText.of("time=\"");
+
+  private final EventStore eventStore;
+  private final MessageIndex phrases = new MessageIndex();
+  private final LineParts shape;
+  private final LineFields words;
+  private final LogStreams streams;
+  private final LineSplitter lines = new LineSplitter();
+  private final PeerNames peers = new PeerNames();
+  private final ClientCounter clients = new ClientCounter();
+  private final MessageEvents events;
+  private final RaftEvents raft;
+  private final ForeignLines foreign;
+  private final FirstError errors = new FirstError();
+  private final MemberHeading heading = new MemberHeading();
+  private final ProbeRecords own;
+  private final StoredJsonLines records =
+      new StoredJsonLines(
+          (bytes, length, from) -> {
+            store = from;
+            any(bytes, 0, length);
+          },
+          this::stored);
+
+  /** What a log store has on the line; {@link StoredLine#NONE} if it was in none. */
+  private StoredLine store = StoredLine.NONE;
+
+  /** The member of the JSON that is being read, by the prefix before it. */
+  private String around = "";
+
+  /**
+   * Whether the first record of the file was looked at, and names a member beside etcd's fields.
+   */
+  private boolean looked;
+
+  private boolean labelled;
+  private String source = "";
+  private long number;
+  private long understood;
+  private long omitted;
+  private boolean timeless;
+
+  /** Lines in etcd's form, which count only if a member wrote them. */
+  private long formed;
+
+  private boolean fromMember;
+
+  /**
+   * @param eventStore takes what the lines show; members have the keys of {@link #summaries}
+   * @param zone of times that name none, as capnslog's
+   * @param fromNanos of lines before this time, since the epoch, only whose they are is read
+   * @param toNanos the same of lines after this time
+   */
+  public LogReader(EventStore eventStore, ZoneId zone, long fromNanos, long toNanos) {
+    this.eventStore = eventStore;
+    this.streams = new LogStreams(eventStore, fromNanos, toNanos);
+    LogTimestamp stamp = new LogTimestamp(zone);
+    this.shape = new LineParts(stamp);
+    this.words = new LineFields(shape);
+    this.own = new ProbeRecords(eventStore, fromNanos, toNanos);
+    this.events = new MessageEvents(shape, peers, clients);
+    this.foreign = new ForeignLines(stamp, shape, this::writer, fromNanos, toNanos);
+    this.raft = new RaftEvents(shape, peers, fromNanos, toNanos);
+  }
+
+  /**
+   * Reads a log to its end and leaves the stream open.
+   *
+   * @param in whose beginning can be read twice
+   * @param file for people
+   * @param path of the file; files that rotation made of one log are taken as one
+   * @throws IOException if the stream fails; what was read before counts
+   */
+  public void read(BufferedInputStream in, String file, String path) throws IOException {
+    source = file;
+    streams.file(path);
+    own.file();
+    understood = 0;
+    omitted = 0;
+    timeless = false;
+    errors.forget();
+    heading.forget();
+    looked = false;
+    labelled = false;
+    formed = 0;
+    fromMember = false;
+    number = 0;
+    shape.forget();
+    foreign.forget();
+    records.forget();
+    String head = FileType.head(in);
+    if (JsonExport.begins(head)) {
+      JsonExport export = new JsonExport(this::stored);
+      try {
+        export.read(in);
+      } finally {
+        omitted = export.omitted();
+      }
+    } else if (CsvExport.begins(head)) {
+      new CsvExport(this::stored).read(in, head);
+    } else if (GluedLines.begins(head)) {
+      GluedLines glued = new GluedLines(this::whole);
+      lines.read(in, (bytes, from, to, line) -> glued.line(ByteSearch.text(bytes, from, to), line));
+      glued.end();
+    } else if (WrappedLines.begins(head)) {
+      WrappedLines wrapped = WrappedLines.of(head, this::whole);
+      lines.read(
+          in, (bytes, from, to, line) -> wrapped.line(ByteSearch.text(bytes, from, to), line));
+      wrapped.end();
+    } else {
+      lines.read(in, this::line);
+      omitted = records.omitted();
+    }
+    understood += foreign.end(source) ? 1 : 0;
+    if (formed == 0 && understood == 0 && number <= UntimedLines.MOST) {
+      long all = number;
+      new UntimedLines(phrases)
+          .read(
+              head,
+              (placed, line) -> {
+                number = line;
+                timeless |= any(placed);
+              });
+      number = all;
+    }
+  }
+
+  /** What is missing of the log that was read last; null if nothing is. */
+  public @Nullable String problem() {
+    if (streams.mixed()) {
+      return "has lines of several members in turns, and many say nothing of whose they are: give"
+          + " each member's log alone, or take it with names, as by kubectl logs --prefix";
+    }
+    if (timeless) {
+      return "has no times: when it was, and how long, is unknown";
+    }
+    if (foreign.untimed()) {
+      return "has a kill of etcd without its time: dmesg -T shows when it was";
+    }
+    return omitted == 0
+        ? null
+        : "lacks "
+            + (omitted == 1 ? "1 long line" : omitted + " long lines")
+            + ", which journalctl writes only with --all";
+  }
+
+  /**
+   * Whose an event is.
+   *
+   * @param names gives the name for the key of a member
+   */
+  String member(String key, UnaryOperator<String> names) {
+    return streams.member(key, names);
+  }
+
+  /** How many lines of the log that was read last were etcd's or ours. */
+  public long understood() {
+    return understood + (fromMember ? formed : 0);
+  }
+
+  /** What a client of etcd complained of, if no line of the log that was read last is etcd's. */
+  public @Nullable ClientLogError client() {
+    return understood() == 0 ? foreign.client() : null;
+  }
+
+  /** The first error in the log that was read last that made no event; null if there is none. */
+  public @Nullable LoggedError error() {
+    return understood() == 0 ? null : errors.first();
+  }
+
+  /** How many lines the log that was read last has. */
+  public long lines() {
+    return number;
+  }
+
+  /**
+   * What the logs have on their members, in the order in which they came. Call it once, when all
+   * are read.
+   */
+  public List<SourceSummary> summaries() {
+    raft.finish(eventStore);
+    List<SourceSummary> summaries = new ArrayList<>(streams.summaries());
+    summaries.addAll(own.summaries());
+    return summaries;
+  }
+
+  /** What the members' lines have on each other. */
+  public PeerNames peers() {
+    return peers;
+  }
+
+  /** The clients of slow requests. */
+  ClientCounter clients() {
+    return clients;
+  }
+
+  /** Whether the logs would show elections. Those that leave out the level info do not. */
+  public boolean showElections() {
+    return streams.showElections() || own.showsElections();
+  }
+
+  private void line(byte[] buffer, int from, int to, long line) throws IOException {
+    number = line;
+    store = StoredLine.NONE;
+    if (!looked && from < to && buffer[from] == '{') {
+      looked = true;
+      labelled = !JsonExport.member(buffer, from, to).isEmpty();
+    }
+    boolean aside = labelled && from < to && buffer[from] == '{';
+    if (aside || !line(buffer, from, to)) {
+      int at = LineParts.json(buffer, from, to);
+      if (at >= 0) {
+        around = shape.member(buffer, from, at);
+        records.line(buffer, at, to, line);
+        around = "";
+      } else if (ByteSearch.find(buffer, from, to, LOGFMT) >= 0
+          && ByteSearch.find(buffer, from, to, LOGFMT_MESSAGE) >= 0) {
+        around =
+            shape.member(buffer, from, Math.max(from, ByteSearch.find(buffer, from, to, TIME)));
+        stored(LogfmtLine.of(ByteSearch.text(buffer, from, to), line));
+        around = "";
+      } else if (!foreign(buffer, from, to) && MemberHeading.maybe(buffer, from, to)) {
+        heading.line(ByteSearch.text(buffer, from, to), line);
+      }
+    }
+  }
+
+  /** Takes a line out of what a log store wrote. */
+  private void stored(StoredLine line) {
+    number = line.number();
+    store = line.member().isEmpty() ? line.of(around) : line;
+    if (!any(line.text()) && line.ofEtcd()) {
+      any(line.time() + " etcd: " + line.text());
+    }
+  }
+
+  /** Takes a line that was broken. */
+  private void whole(String text, long line) throws IOException {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    line(Arrays.copyOf(bytes, bytes.length + LineSplitter.SLACK), 0, bytes.length, line);
+  }
+
+  private boolean any(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return any(Arrays.copyOf(bytes, bytes.length + LineSplitter.SLACK), 0, bytes.length);
+  }
+
+  private boolean any(byte[] buffer, int from, int to) {
+    return line(buffer, from, to) || foreign(buffer, from, to);
+  }
+
+  private boolean foreign(byte[] buffer, int from, int to) {
+    boolean read = foreign.read(buffer, from, to, streams, source, number);
+    understood += read ? 1 : 0;
+    return read;
+  }
+
+  /** Takes a line, and returns whether it is one of etcd or of etcd-probe. */
+  private boolean line(byte[] buffer, int from, int to) {
+    if (!shape.of(buffer, from, to)) {
+      if (own.line(buffer, from, to, source, number)) {
+        understood++;
+        return true;
+      }
+      if (!shape.ofJournal(buffer, from, to)) {
+        return false;
+      }
+      if (phrases.of(buffer, shape.message(), shape.messageEnd()) == null
+          && words.raftId().length() < LogStreams.ID_DIGITS) {
+        return passed(buffer, from, to);
+      }
+    }
+    event(from);
+    return true;
+  }
+
+  /**
+   * Takes a line without a known message, of which only journald has the time. That may be in
+   * another zone than etcd's own times, so it does not count for what the log covers.
+   */
+  private boolean passed(byte[] buffer, int from, int to) {
+    if (shape.ofEtcd()) {
+      understood++;
+      if (foreign.asked(buffer, from, to)) {
+        errors.take(shape, words, number);
+      }
+    }
+    return shape.ofEtcd();
+  }
+
+  /**
+   * The line's member, by anything but its own words; empty if unknown.
+   *
+   * @param prefix the member that its prefix names; empty if none
+   */
+  private String writer(String prefix) {
+    String member = store.member().isEmpty() ? prefix : store.member();
+    return member.isEmpty() ? heading.member() : member;
+  }
+
+  private void event(int from) {
+    formed++;
+    LogStream stream = streams.of(writer(shape.member()));
+    long at = shape.nanos(store.time());
+    if (stream == null || at == LogTimestamp.NONE) {
+      return;
+    }
+    KnownMessage phrase = phrases.of(shape.bytes(), shape.message(), shape.messageEnd());
+    if (!stream.isMember() && shape.json() && !EtcdPackages.mayContain(words.writer())) {
+      // Other programs write some of the same, such as "failed to start".
+      phrase = null;
+    }
+    String raftId = phrase == null ? words.raftId() : "";
+    stream = phrase == null ? streams.withId(stream, raftId) : whose(stream, phrase);
+    streams.at(stream, at);
+    stream.seen(at, shape.zoned());
+    stream.program(shape.program());
+    if (shape.zoned() && stream.needsPrefixOffset(at)) {
+      stream.prefixOffset(at, foreign.prefixOffset(from, at));
+    }
+    long added = stream.added();
+    long latest = shape.coarse() ? at + COARSE_NANOS : at;
+    if (phrase != null) {
+      stream.known();
+      events.read(phrase, new LogLine(stream, at, latest, source, number));
+    } else if (!raftId.isEmpty()) {
+      raft.read(new LogLine(stream, at, latest, source, number), raftId);
+    }
+    if (!stream.isMember() && EtcdPackages.contains(words.writer())) {
+      stream.known();
+    }
+    fromMember |= stream.isMember();
+    if (shape.informs()) {
+      stream.informed();
+    }
+    if (shape.grave() && stream.isMember()) {
+      events.grave(phrase, new LogLine(stream, at, latest, source, number));
+    }
+    if (stream.added() == added && stream.asked(at) && stream.isMember()) {
+      errors.take(shape, words, number);
+    }
+  }
+
+  /** The member whose line it is, as far as its message names it. */
+  private LogStream whose(LogStream stream, KnownMessage phrase) {
+    return switch (phrase) {
+      case STARTED -> streams.withName(stream, words.word("name", null));
+      case NAME -> streams.withName(stream, words.word(null, "name = "));
+      case MEMBER -> streams.begun(stream, words.word("local-member-id", "starting member "));
+      case STREAM_LOST, ROUTINE -> streams.withId(stream, words.word("local-member-id", null));
+      case SERVES, NOT_PUBLISHED ->
+          streams.withName(
+              streams.withId(stream, words.word("local-member-id", null)),
+              words.word(null, "{Name:"));
+      case NODE -> streams.withId(stream, words.word(null, "raft.node: "));
+      default -> stream;
+    };
+  }
+}

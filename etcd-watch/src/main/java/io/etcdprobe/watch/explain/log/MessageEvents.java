@@ -1,0 +1,376 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.PeerNames;
+import io.etcdprobe.core.explain.source.ClientCounter;
+import io.etcdprobe.core.explain.source.ClientRequests;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Makes events of etcd's messages. Use from one thread. */
+final class MessageEvents {
+
+  private static final int MOST_MEMBERS = 30;
+  private static final int LONGEST_ADDRESS = 64;
+
+  /** etcd warns from here on (v3rpc/interceptor.go). At level debug it logs every request. */
+  private static final double SLOW_SECONDS = 0.3;
+
+  /**
+   * Writes on which the members do not agree fail after this time and two election timeouts
+   * (etcdserver/config.go, ReqTimeout). Of shorter ones there is a line of its own.
+   */
+  private static final double TIMED_OUT_SECONDS = 5;
+
+  /** The calls that write. Reads have a line of their own, and others take long by design. */
+  private static final List<String> WRITES =
+      List.of(
+          "etcdserverpb.KV/Put",
+          "etcdserverpb.KV/Txn",
+          "etcdserverpb.KV/DeleteRange",
+          "etcdserverpb.Lease/");
+
+  /** Why a peer was not reached, in the words of Go and the kernel. */
+  private static final List<String> REASONS =
+      List.of(
+          "i/o timeout",
+          "no route to host",
+          "network is unreachable",
+          "invalid argument",
+          "no such host",
+          "tls: internal error",
+          "context deadline exceeded");
+
+  private static final String NO_SPACE = "no space left on device";
+  private static final String NO_DESCRIPTOR = "too many open files";
+
+  /** What whoever uses TLS meets at a port without it. */
+  private static final List<String> WITHOUT_TLS =
+      List.of("HTTP response to HTTPS client", "malformed HTTP response");
+
+  private final LineParts shape;
+  private final LineFields words;
+  private final PeerNames peers;
+  private final ClientCounter clients;
+
+  /**
+   * @param shape of the line that is read
+   * @param peers takes other members' names and addresses
+   * @param clients takes the clients of slow requests
+   */
+  MessageEvents(LineParts shape, PeerNames peers, ClientCounter clients) {
+    this.shape = shape;
+    this.words = new LineFields(shape);
+    this.peers = peers;
+    this.clients = clients;
+  }
+
+  /** Takes a line with a known message. */
+  void read(KnownMessage message, LogLine line) {
+    LogStream writer = line.writer();
+    switch (message) {
+      case FDATASYNC -> took(line, EventType.SLOW_FDATASYNC, "took", "sync duration of ");
+      case HEARTBEAT -> took(line, EventType.LATE_HEARTBEAT, "exceeded-duration", " for ");
+      case REQUEST -> request(line);
+      case READ_INDEX -> line.add(EventType.SLOW_READ_INDEX);
+      case STREAM_LOST -> {
+        writer.id(words.word("local-member-id", null));
+        lost(line, words.word("remote-peer-id", "with peer "));
+      }
+      case PEER_INACTIVE -> about(line, EventType.PEER_INACTIVE, "peer-id", null);
+      case PEER_ACTIVE -> about(line, EventType.PEER_ACTIVE, "peer-id", null);
+      case PEER, CONNECTION -> {
+        String before = message == KnownMessage.PEER ? "peer " : "connection with ";
+        if (words.contains(" became inactive")) {
+          about(line, EventType.PEER_INACTIVE, null, before);
+        } else if (words.contains(" became active")) {
+          about(line, EventType.PEER_ACTIVE, null, before);
+        }
+      }
+      case UNREACHABLE -> about(line, EventType.UNREACHABLE, "remote-peer-id", "for peer ");
+      case PEER_URL -> {
+        peers.address(
+            words.word("remote-member-id", "of member "), words.word("address", "peerURL("));
+        about(line, EventType.UNREACHABLE, "remote-member-id", "of member ");
+      }
+      case PEER_DIALLED -> about(line, EventType.UNREACHABLE, null, "failed to dial ");
+      case PEER_READ -> {
+        if (words.contains(" on stream ")) {
+          lost(line, words.word(null, "failed to read "));
+        }
+      }
+      case REJECTED -> rejected(line);
+      // capnslog names the peer in one of two ways, and none where a peer's request was refused.
+      case OTHER_CLUSTER ->
+          about(
+              line,
+              EventType.OTHER_CLUSTER,
+              either("remote-peer-id", "peer[", "remote-peer-server-name", "remote["));
+      case REMOVED -> addIf(line, EventType.REMOVED, "removed");
+      case PEER_REMOVED ->
+          about(
+              line,
+              EventType.REMOVED,
+              either(
+                  "remote-peer-id-from",
+                  "from peer ",
+                  "removed-member-id",
+                  "from removed member "));
+      case NOT_PUBLISHED -> {
+        published(writer);
+        addIf(line, EventType.NOT_PUBLISHED, "timed out", "deadline exceeded");
+      }
+      case UNKNOWN_PEER -> {
+        if (writer.keepsRefusing(line.at())) {
+          line.about(EventType.UNKNOWN_PEER, words.word("remote-peer-id-from", "find member "));
+        }
+      }
+      case NO_LEADER -> line.add(EventType.REQUEST_WITHOUT_LEADER);
+      case DAMAGED -> line.quoted(EventType.DATA_DAMAGED, "", words.quote());
+      case ENDS -> line.quoted(EventType.DIED, "", words.quote());
+      case ACCEPT -> addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
+      case NAME_LOOKUP -> line.quoted(EventType.NAME_UNRESOLVED, "", words.error());
+      case DATABASE_LOCKED -> addIf(line, EventType.DATABASE_LOCKED, "flocked", ">10 seconds");
+      case CHANGE_REFUSED -> line.quoted(EventType.CHANGE_REFUSED, "", words.quote());
+      case REQUEST_STATS -> requestStats(line);
+      case CLOCK ->
+          line.took(
+              EventType.CLOCK_DIFFERENCE,
+              words.word("remote-peer-id", "against peer "),
+              words.seconds("clock-drift", "too high ["));
+      case QUEUE_FULL -> about(line, EventType.QUEUE_FULL, "remote-peer-id", "message to ");
+      case SNAPSHOT_SENT -> about(line, EventType.SNAPSHOT_SENT, "remote-peer-id", null);
+      case SNAPSHOT_FAILED -> about(line, EventType.SNAPSHOT_FAILED, "remote-peer-id", null);
+      case SNAPSHOT -> {
+        if (words.contains("failed to be sent")) {
+          about(line, EventType.SNAPSHOT_FAILED, null, "to: ");
+        } else if (words.contains("sent out successfully")) {
+          about(line, EventType.SNAPSHOT_SENT, null, "to: ");
+        }
+      }
+      case SNAPSHOT_RECEIVED -> line.add(EventType.SNAPSHOT_RECEIVED);
+      case SNAPSHOT_SAVED -> line.add(EventType.SNAPSHOT_SAVED);
+      case ALARM -> {
+        addIf(line, EventType.QUOTA_REACHED, "NOSPACE");
+        if (words.contains("CORRUPT")) {
+          line.quoted(EventType.DATA_DAMAGED, "", words.quote());
+        }
+      }
+      case QUOTA ->
+          addIf(line, EventType.QUOTA_REACHED, "space exceeded", "no space", "backend quota");
+      case NO_SEGMENT -> addIf(line, EventType.NO_SEGMENT, NO_SPACE, "disk quota exceeded");
+      case DEFRAGMENTED -> took(line, EventType.DEFRAGMENTATION, "took", null);
+      case COMPACTED -> {
+        writer.worked(line.at());
+        took(line, EventType.COMPACTION, "took", "(took ");
+      }
+      case SERVES -> {
+        published(writer);
+        writer.worked(line.at());
+      }
+      case PEER_ADDED -> added(line);
+      case PEER_GONE -> peers.remove(words.word("removed-remote-peer-id", "removed member "));
+      case STARTED -> {
+        names(words.field("initial-cluster"));
+        writer.name(words.word("name", null));
+        writer.timing(
+            words.seconds("heartbeat-interval", null), words.seconds("election-timeout", null));
+        writer.started(line);
+      }
+      case MEMBER -> writer.id(words.word("local-member-id", "starting member "));
+      case NAME -> {
+        writer.name(words.word(null, "name = "));
+        writer.opened(line.at());
+      }
+      case ROUTINE -> writer.id(words.word("local-member-id", null));
+      case ANONYMOUS_ROUTINE -> {}
+      case STOPPED -> line.add(EventType.STOPPED);
+      case NODE -> node(line);
+    }
+  }
+
+  /** A member publishes its name after its start. */
+  private void published(LogStream writer) {
+    writer.id(words.word("local-member-id", null));
+    writer.name(words.word(null, "{Name:"));
+  }
+
+  private void took(LogLine line, EventType type, String field, @Nullable String before) {
+    line.took(type, "", words.seconds(field, before));
+  }
+
+  /** Adds an event if the line has one of these texts. */
+  private void addIf(LogLine line, EventType type, String... texts) {
+    for (String text : texts) {
+      if (words.contains(text)) {
+        line.add(type);
+        return;
+      }
+    }
+  }
+
+  private String either(String field, String before, String otherField, String otherBefore) {
+    String word = words.word(field, before);
+    return word.isEmpty() ? words.word(otherField, otherBefore) : word;
+  }
+
+  /** A read waits for the leader; what is no read was agreed on, and is only applied. */
+  private void request(LogLine line) {
+    double took = words.seconds("took", "took too long (");
+    took = Double.isNaN(took) ? words.seconds("took", "took too long [") : took;
+    if (!Double.isNaN(took)) {
+      line.request(
+          words.readOnly() ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
+          took,
+          line.writer().needsKeys(line.at(), took) ? words.slowRequest(took) : Optional.empty());
+    }
+  }
+
+  private void requestStats(LogLine line) {
+    double took = words.seconds("time spent", null);
+    if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(words::contains)) {
+      line.took(EventType.SLOW_REQUEST, "", took);
+    }
+    if (took >= SLOW_SECONDS
+        && line.writer().asked(line.at())
+        && (words.contains("/etcdserverpb.KV/") || words.contains("/etcdserverpb.Lease/"))) {
+      String remote = words.word("remote", null);
+      int port = remote.lastIndexOf(':');
+      if (port > 0 && port <= LONGEST_ADDRESS) {
+        long bytes = words.sizes();
+        clients.add(
+            line.at(),
+            new ClientRequests(remote.substring(0, port), line.writer().lineKey(), 1, bytes));
+      }
+    }
+  }
+
+  private void about(
+      LogLine line, EventType type, @Nullable String field, @Nullable String before) {
+    about(line, type, words.word(field, before));
+  }
+
+  private void about(LogLine line, EventType type, String peer) {
+    peers.peer(peer);
+    if (words.contains(NO_DESCRIPTOR)) {
+      // grave() takes the others.
+      if (!shape.grave()) {
+        line.add(EventType.DESCRIPTORS_EXHAUSTED);
+      }
+      return;
+    }
+    // A peer that has no certificate to show has refused none.
+    boolean refused =
+        words.contains("remote error: tls: ") && !words.contains("tls: internal error");
+    if (refused || words.contains("x509: ") || WITHOUT_TLS.stream().anyMatch(words::contains)) {
+      line.quoted(EventType.CERTIFICATE_REFUSED, peer, words.error());
+      return;
+    }
+    if (words.contains(" failed to find local node ")) {
+      // A member that stops answers so while it still listens.
+      line.quoted(EventType.CONNECTION_CLOSED, peer, "EOF");
+    }
+    line.quoted(type, peer, type == EventType.UNREACHABLE ? reason() : "");
+    if (words.contains("connection refused")) {
+      line.about(EventType.REFUSED, peer);
+    }
+    if (words.contains("dial tcp ")) {
+      peers.address(peer, words.word(null, "dial tcp "));
+    }
+  }
+
+  private String reason() {
+    return REASONS.stream().filter(words::contains).findFirst().orElse("");
+  }
+
+  /** A connection that a member ends itself, as it stops, is no loss. */
+  private void lost(LogLine line, String peer) {
+    if (words.contains("EOF")) {
+      peers.peer(peer);
+      line.quoted(
+          EventType.CONNECTION_CLOSED,
+          peer,
+          words.contains("unexpected EOF") ? "unexpected EOF" : "EOF");
+    } else if (!words.contains("context canceled")) {
+      about(line, EventType.STREAM_LOST, peer);
+    }
+  }
+
+  /**
+   * Somebody was refused at a port with TLS. Probes that open a port and close it, and clients
+   * without a certificate, are refused all the time; they are no trouble of the cluster.
+   */
+  private void rejected(LogLine line) {
+    boolean remote = words.contains("remote error: tls: ");
+    boolean ofMembers =
+        words.contains("x509: ")
+            || words.contains("does not match any of DNSNames")
+            || (remote && words.contains("peer endpoint"));
+    boolean plain = words.contains("first record does not look like a TLS handshake");
+    if (!ofMembers && !plain && !(remote && words.contains("certificate"))) {
+      return;
+    }
+    String from = words.word("remote-addr", "from \"");
+    int port = from.lastIndexOf(':');
+    String host = port < 0 ? from : from.substring(0, port);
+    if (ofMembers) {
+      line.quoted(EventType.CERTIFICATE_REFUSED, host, words.error());
+    } else if (!host.startsWith("127.") && !host.equals("[::1]")) {
+      // etcd's own gateway is refused at each start of some versions.
+      line.quoted(EventType.DISTRUSTED, host, words.error());
+    }
+  }
+
+  /**
+   * {@code added member ID [URL] to cluster ID}, and the same of a start with old data. A member
+   * that starts writes it again for all that were added before.
+   */
+  private void added(LogLine line) {
+    String id = words.word("added-peer-id", "added member ");
+    if (id.isEmpty()) {
+      peers.address(
+          words.word("recovered-remote-peer-id", null),
+          words.word("recovered-remote-peer-urls", null));
+      return;
+    }
+    peers.address(id, words.word("added-peer-peer-urls", "["));
+    if (!line.writer().starting()) {
+      line.about(EventType.MEMBER_ADDED, id);
+    }
+  }
+
+  /** {@code m1=https://10.0.0.1:2380,m2=...}. */
+  private void names(String cluster) {
+    for (String member : cluster.split(",", MOST_MEMBERS)) {
+      int equals = member.indexOf('=');
+      if (equals > 0) {
+        peers.name(member.substring(0, equals), member.substring(equals + 1));
+      }
+    }
+  }
+
+  /** {@code raft.node: ID elected leader ID at term N}, changed, or lost. */
+  private void node(LogLine line) {
+    line.writer().id(words.word(null, "raft.node: "));
+    if (words.contains(" elected leader ")) {
+      line.writer().worked(line.at());
+      about(line, EventType.LEADER_FOUND, null, "elected leader ");
+    } else if (words.contains(" changed leader ")) {
+      about(line, EventType.LEADER_FOUND, null, " to ");
+    } else if (words.contains(" lost leader ")) {
+      about(line, EventType.LEADER_LOST, null, "lost leader ");
+    }
+  }
+
+  /** Takes a line of level error or above: what ends the process, and a full volume. */
+  void grave(@Nullable KnownMessage message, LogLine line) {
+    if (message != KnownMessage.NO_SEGMENT) {
+      addIf(line, EventType.VOLUME_FULL, NO_SPACE);
+    }
+    addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
+    if (shape.fatal() && message != KnownMessage.ENDS) {
+      line.quoted(EventType.DIED, "", words.quote());
+    }
+  }
+}

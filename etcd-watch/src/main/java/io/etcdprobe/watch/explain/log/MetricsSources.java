@@ -1,0 +1,221 @@
+package io.etcdprobe.watch.explain.log;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.explain.ScrapeEvents;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.source.SourceFacts.Kind;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.watch.client.parse.MetricsDump;
+import io.etcdprobe.watch.client.parse.ScrapedTarget;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.explain.metrics.MemberClusters;
+import io.etcdprobe.watch.explain.metrics.PrometheusHistory;
+import io.etcdprobe.watch.explain.metrics.PrometheusServer;
+import io.etcdprobe.watch.explain.metrics.QueryAnswer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads metrics of the past from pages, dumps and servers, and keeps each member's once. */
+final class MetricsSources {
+
+  /**
+   * A member that was scraped.
+   *
+   * @param source all that was scraped from the same place
+   */
+  record Scraped(ScrapedTarget target, MetricsDump source) {
+
+    /** Whether it has the same member, over most of the other's time. */
+    private boolean covers(Scraped other) {
+      long common =
+          Math.min(target.toNanos(), other.target.toNanos())
+              - Math.max(target.fromNanos(), other.target.fromNanos());
+      boolean known =
+          !target.memberId().isEmpty()
+              && target.memberId().equals(other.target.memberId())
+              && target.isSameMember(other.target);
+      // Two Prometheus servers may scrape the same for one store, which keeps both.
+      boolean twice =
+          source.equals(other.source)
+              && target.isSameMember(other.target)
+              && target.hasAllOf(other.target);
+      return (known || twice) && 2 * common > other.target.toNanos() - other.target.fromNanos();
+    }
+
+    /** The usual time between two scrapes; scrapes are never punctual. */
+    private long stepSeconds() {
+      return Math.round(target.stepNanos() / 1e9);
+    }
+
+    /** Each process of k3s shows etcd's metrics on all of its ports. */
+    private boolean isOfAnotherJob() {
+      return !target.key().contains("etcd");
+    }
+  }
+
+  /** Reads into a dump. */
+  private interface Reader {
+    void read(MetricsDump dump) throws SourceException, IOException;
+  }
+
+  private static final String REMEDY =
+      "promtool tsdb dump-openmetrics leaves native histograms out, promtool tsdb dump writes them";
+
+  private final List<MetricsDump> dumps = new ArrayList<>();
+
+  /** Files of several folders and archives may have the same name, and be of several members. */
+  private final Set<String> names = new HashSet<>();
+
+  /**
+   * Reads pages of metrics, or a dump of them.
+   *
+   * @param path with all folders that are known
+   */
+  SourceFacts pages(InputStream in, String name, String path) {
+    String source = names.add(name) ? name : path;
+    return read(name, dump -> dump.read(in, source));
+  }
+
+  /** Reads the answer of a Prometheus that was saved, with the same parameters. */
+  SourceFacts answer(InputStream in, String name, String path) {
+    String source = names.add(name) ? name : path;
+    return read(
+        name,
+        dump -> {
+          try (JsonParser json =
+              new JsonFactory().createParser(in).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)) {
+            new QueryAnswer(source, dump).read(json);
+          } catch (JacksonException cut) {
+            throw new IOException(
+                "breaks off, or is no answer of a Prometheus from some place on", cut);
+          }
+        });
+  }
+
+  private SourceFacts read(String name, Reader reader) {
+    MetricsDump dump = new MetricsDump(ScrapeEvents.FAMILIES);
+    try {
+      reader.read(dump);
+    } catch (SourceException | IOException broken) {
+      return facts(dump, name, String.valueOf(broken.getMessage()));
+    }
+    return facts(dump, name, problem(dump, REMEDY));
+  }
+
+  /**
+   * Reads what a Prometheus has between two times, since the epoch.
+   *
+   * @param selector further matchers, such as {@code cluster="prod"}; empty for none
+   * @throws SourceException with a line for the user if it does not answer as it should
+   */
+  SourceFacts server(PrometheusServer server, String selector, long from, long to)
+      throws SourceException {
+    MetricsDump dump = new MetricsDump(ScrapeEvents.FAMILIES);
+    new PrometheusHistory(server, selector, dump).read(from, to);
+    String problem =
+        dump.targets().isEmpty()
+            ? "has no metrics of etcd of that time. kubeadm's etcd serves them on 127.0.0.1 only,"
+                + " unless --listen-metrics-urls has an address of the node; k3s and RKE2 need"
+                + " etcd-expose-metrics; EKS, GKE and AKS show none"
+            : problem(dump, "see whether a rule drops it (metricRelabelings)");
+    return facts(dump, server.name(), problem);
+  }
+
+  private SourceFacts facts(MetricsDump dump, String name, @Nullable String problem) {
+    List<String> clusters = new MemberClusters(dump.targets()).matchers();
+    if (clusters.size() > 1) {
+      return new SourceFacts(
+          name,
+          Kind.METRICS,
+          0,
+          0,
+          "has etcd of %d clusters (%s): none was judged; take the metrics of one"
+              .formatted(clusters.size(), OneLine.brief(String.join(", ", clusters))));
+    }
+    long scrapes = dump.targets().stream().mapToLong(ScrapedTarget::scrapes).sum();
+    dumps.add(dump);
+    return new SourceFacts(name, Kind.METRICS, scrapes, scrapes, problem);
+  }
+
+  /**
+   * What the metrics lack; null if they have what a judgement needs.
+   *
+   * @param remedy if they lack the fdatasyncs
+   */
+  private static @Nullable String problem(MetricsDump dump, String remedy) {
+    if (dump.partial() != null) {
+      return "is incomplete, as a server behind it did not answer (" + dump.partial() + ")";
+    }
+    if (dump.timeless()) {
+      return "has no time; save pages with curl -i, which writes a Date header before each, again"
+          + " and again";
+    }
+    if (dump.estimated()) {
+      return "has no times; they are estimated, up to two minutes too early";
+    }
+    long lacking = dump.targets().stream().filter(target -> !target.hasFdatasyncs()).count();
+    return lacking == 0
+        ? null
+        : "lacks "
+            + EtcdMetric.WAL_FSYNC
+            + (lacking == dump.targets().size() ? "" : " of " + lacking + " members")
+            + ": whether a disk was slow is unknown; "
+            + remedy;
+  }
+
+  /**
+   * The scraped members. A member may have been scraped by two servers, or for two jobs of one:
+   * then the finest scrapes are used, so that nothing counts twice.
+   */
+  List<Scraped> members() {
+    List<Scraped> members = new ArrayList<>();
+    all()
+        .sorted(
+            Comparator.comparingLong(Scraped::stepSeconds)
+                .thenComparing(Scraped::isOfAnotherJob)
+                .thenComparingInt(scraped -> -scraped.target.scrapes()))
+        .forEach(
+            each -> {
+              if (members.stream().noneMatch(finer -> finer.covers(each))) {
+                members.add(each);
+              }
+            });
+    return members;
+  }
+
+  private Stream<Scraped> all() {
+    return dumps.stream()
+        .flatMap(dump -> dump.targets().stream().map(target -> new Scraped(target, dump)));
+  }
+
+  /**
+   * How often the source of a member scraped one other member between two times, of that with the
+   * most; 0 if a gap there shows nothing of this member: it answered another scraper all the time,
+   * or the source is incomplete.
+   */
+  long scrapesOfOthers(Scraped member, long from, long to) {
+    boolean answered =
+        all()
+            .map(Scraped::target)
+            .filter(each -> !each.equals(member.target) && each.isSameMember(member.target))
+            .filter(each -> 2 * each.stepNanos() <= 3 * member.target.stepNanos())
+            .anyMatch(each -> (each.scrapes(from, to) + 0.5) * each.stepNanos() >= to - from);
+    return answered || member.source.partial() != null
+        ? 0
+        : member.source.targets().stream()
+            .filter(other -> !other.isSameMember(member.target))
+            .mapToLong(other -> other.scrapes(from, to))
+            .max()
+            .orElse(0);
+  }
+}

@@ -1,0 +1,205 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.attribution.host.UsageText;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.Event.Origin;
+import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.SourceSummary;
+import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.watch.client.parse.JsonTree;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Lines that etcd-probe wrote itself: reports of a watch or a sidecar, and the events of a sidecar.
+ * Each has the time, and what was found then.
+ */
+final class ProbeRecords {
+
+  private static final SearchText BEGIN = SearchText.of("{\"schema\":\"etcd-probe/");
+  private static final int PREFIX_BYTES = 600;
+  private static final int MAX_MEMBERS = 256;
+
+  /** Characters of a sentence about the users of the disk. */
+  private static final int QUOTED = 400;
+
+  /** More clusters, or elections, come from garbage only. */
+  private static final int MOST = 100_000;
+
+  /** Several watches see one election within this time. */
+  private static final long SAME_NANOS = 5_000_000_000L;
+
+  private final EventStore events;
+  private final long fromNanos;
+  private final long toNanos;
+  private boolean ledOnce;
+  private int electionsKept;
+
+  /** From when to when each member is named. */
+  private final Map<String, TimeRange> members = new LinkedHashMap<>();
+
+  /** The last leader, by the names of the clusters in one file. */
+  private final Map<String, String> leaders = new HashMap<>();
+
+  /** When each file had an election, by the names of the cluster and of the new leader. */
+  private final Map<List<String>, NavigableSet<Long>> elections = new HashMap<>();
+
+  ProbeRecords(EventStore events, long fromNanos, long toNanos) {
+    this.events = events;
+    this.fromNanos = fromNanos;
+    this.toNanos = toNanos;
+  }
+
+  /** Begins a file: another watch wrote it, or wrote it at another time. */
+  void file() {
+    leaders.clear();
+  }
+
+  /** Takes a line if it is ours, and returns whether it is. */
+  boolean line(byte[] bytes, int from, int to, String source, long number) {
+    int at = ByteSearch.find(bytes, from, Math.min(to, from + PREFIX_BYTES), BEGIN);
+    if (at < 0) {
+      return false;
+    }
+    try {
+      Map<?, ?> report = JsonTree.read(bytes, at, to - at);
+      Instant time = Instant.parse(text(report, "time"));
+      long nanos = Math.addExact(time.getEpochSecond() * 1_000_000_000L, time.getNano());
+      if (nanos >= fromNanos && nanos <= toNanos) {
+        report(report, nanos, Origin.line(source, number));
+      }
+      return true;
+    } catch (IOException | DateTimeException cut) {
+      return false;
+    }
+  }
+
+  /** Whether a report named a leader, so that the next one would show another. */
+  boolean showsElections() {
+    return ledOnce;
+  }
+
+  /** The members that the reports name. */
+  List<SourceSummary> summaries() {
+    List<SourceSummary> summaries = new ArrayList<>();
+    members.forEach(
+        (member, time) ->
+            summaries.add(
+                new SourceSummary(
+                    key(member),
+                    member,
+                    "",
+                    member,
+                    time,
+                    0,
+                    null,
+                    true,
+                    true,
+                    ledOnce,
+                    List.of())));
+    return summaries;
+  }
+
+  private static String key(String member) {
+    return member.equals(Finding.CLUSTER) ? member : "watched " + member;
+  }
+
+  /** Takes a report with its findings, or an event, which is one finding. */
+  private void report(Map<?, ?> report, long at, Origin origin) {
+    objects(report, "members").forEach(member -> seen(text(member, "name"), at));
+    if (report.get("cluster") instanceof Map<?, ?> cluster) {
+      leader(text(cluster, "name"), text(cluster, "leader"), at, origin);
+    }
+    objects(report, "findings").forEach(finding -> finding(finding, at, origin));
+    String event = text(report, "event");
+    if (!event.isEmpty() && !event.equals("ended")) {
+      finding(report, at, origin);
+    }
+  }
+
+  private void leader(String cluster, String leader, long at, Origin origin) {
+    if (leader.isEmpty()) {
+      return;
+    }
+    ledOnce = true;
+    if (leaders.size() >= MOST) {
+      leaders.clear();
+    }
+    String before = leaders.put(cluster, leader);
+    if (!leader.equals(before)) {
+      seen(leader, at);
+      add(EventType.LEADER_FOUND, leader, key(leader), at, origin);
+      if (before != null && isNews(cluster, leader, at)) {
+        add(EventType.BECAME_LEADER, leader, "", at, origin);
+      }
+    }
+  }
+
+  private void finding(Map<?, ?> finding, long at, Origin origin) {
+    String member = text(finding, "member");
+    if (member.isEmpty() || text(finding, "severity").equals(Severity.INFO.key())) {
+      return;
+    }
+    seen(member, at);
+    String users = OneLine.cut(UsageText.of(text(finding, "text")), QUOTED);
+    String quote = users.isEmpty() ? null : "meanwhile " + users;
+    add(
+        EventType.WARNED_OF,
+        member,
+        text(finding, "cause"),
+        at,
+        new Origin(origin.source(), origin.line(), null, quote));
+  }
+
+  /** Whether no other watch had this election. */
+  private boolean isNews(String cluster, String leader, long at) {
+    if (electionsKept++ >= MOST) {
+      return true;
+    }
+    NavigableSet<Long> known =
+        elections.computeIfAbsent(List.of(cluster, leader), key -> new TreeSet<>());
+    boolean news = known.subSet(at - SAME_NANOS, true, at + SAME_NANOS, true).isEmpty();
+    known.add(at);
+    return news;
+  }
+
+  private void seen(String member, long at) {
+    if (!member.equals(Finding.CLUSTER)
+        && (members.size() < MAX_MEMBERS || members.containsKey(member))) {
+      members.merge(member, new TimeRange(at, at), TimeRange::and);
+    }
+  }
+
+  private void add(EventType type, String member, String peer, long at, Origin origin) {
+    events.add(Event.of(type, key(member), peer, at, at, 1, Double.NaN, Double.NaN, origin));
+  }
+
+  /** A text in an object; empty if there is none. */
+  private static String text(Map<?, ?> object, String key) {
+    return object.get(key) instanceof String text ? text : "";
+  }
+
+  private static List<Map<?, ?>> objects(Map<?, ?> object, String key) {
+    List<Map<?, ?>> objects = new ArrayList<>();
+    if (object.get(key) instanceof List<?> items) {
+      for (Object item : items) {
+        if (item instanceof Map<?, ?> each) {
+          objects.add(each);
+        }
+      }
+    }
+    return objects;
+  }
+}

@@ -1,0 +1,79 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.ScrapeEvents;
+import io.etcdprobe.core.explain.SourceSummary;
+import io.etcdprobe.core.explain.source.ProcessTotals;
+import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.watch.client.parse.MetricsDump;
+import io.etcdprobe.watch.client.parse.ScrapedTarget;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes events of the scrapes of one member. */
+final class ScrapeReader {
+
+  private final HistoryReader.Given given;
+  private final EventStore eventStore;
+  private final ElectionTiming timing;
+  private final List<ProcessTotals> totals;
+  private String id = "";
+  private long first = Long.MAX_VALUE;
+  private long last = Long.MIN_VALUE;
+  private boolean worked;
+
+  /**
+   * @param totals takes those of a member that was scraped once
+   */
+  ScrapeReader(
+      HistoryReader.Given given,
+      EventStore eventStore,
+      ElectionTiming timing,
+      List<ProcessTotals> totals) {
+    this.given = given;
+    this.eventStore = eventStore;
+    this.timing = timing;
+    this.totals = totals;
+  }
+
+  /** Returns whose scrapes they are; null if none is of the time that was asked for. */
+  @Nullable SourceSummary read(ScrapedTarget target, ScrapeEvents.Others others) {
+    long step = Math.max(1, target.stepNanos());
+    ScrapeEvents scrapes =
+        new ScrapeEvents(eventStore, target.key(), target.label(), step, timing, others);
+    target.readings(
+        (nanos, reading) -> {
+          if (target.scrapes() == 1) {
+            totals.add(ProcessTotals.of(target.label(), reading, timing));
+          }
+          if (nanos != MetricsDump.NO_TIME
+              && nanos >= given.fromNanos()
+              && nanos <= given.toNanos()) {
+            scrapes.take(nanos, reading);
+            worked |=
+                reading.value(EtcdMetric.HAS_LEADER) == 1
+                    || reading.value(EtcdMetric.IS_LEADER) == 1;
+            id = reading.memberId().isEmpty() ? id : reading.memberId();
+            first = Math.min(first, nanos);
+            last = Math.max(last, nanos);
+          }
+        });
+    return first > last
+        ? null
+        : new SourceSummary(
+            target.key(),
+            target.label(),
+            id,
+            "",
+            new TimeRange(first, last),
+            step,
+            null,
+            true,
+            true,
+            // One scrape shows a moment, and nothing of the time around it.
+            worked && first < last,
+            List.of());
+  }
+}

@@ -1,0 +1,70 @@
+package io.etcdprobe.watch.explain.log;
+
+/**
+ * What journald and syslog put before a line: {@code Aug 27 16:59:14 HOST etcd[14786]: }, without a
+ * process ID on older systems, or {@code <30>1 2026-12-01T06:30:00.1Z HOST etcd 14786 - - } (RFC
+ * 5424).
+ */
+final class SyslogHeader {
+
+  private static final SearchText ETCD = SearchText.of("etcd");
+
+  private SyslogHeader() {}
+
+  /**
+   * Index of the message behind the header; -1 without a header, or with that of another program.
+   */
+  static int end(byte[] line, int from, int to) {
+    for (int at = ByteSearch.find(line, from, to, ETCD);
+        at >= 0;
+        at = ByteSearch.find(line, at + 1, to, ETCD)) {
+      int space = ByteSearch.find(line, at, to, (byte) ' ');
+      if (space < 0 || ByteSearch.find(line, at, space, (byte) '"') >= 0) {
+        return -1;
+      }
+      if (line[space - 1] == ':') {
+        return space + 1;
+      }
+      if (line[from] == '<' && at + ETCD.length() == space) {
+        int process = ByteSearch.find(line, space + 1, to, (byte) ' ');
+        int type = process < 0 ? -1 : ByteSearch.find(line, process + 1, to, (byte) ' ');
+        return type < 0 ? -1 : behindData(line, type + 1, to);
+      }
+    }
+    return -1;
+  }
+
+  /** Whether it is the header of etcd itself, and not of a program with etcd in its name. */
+  static boolean ofEtcd(byte[] line, int from, int message) {
+    int at = ByteSearch.find(line, from, message, ETCD);
+    int end = at + ETCD.length();
+    // Some distributions called it etcd2.
+    end += ByteSearch.digit(line[end]) ? 1 : 0;
+    return at >= 0 && (at == from || line[at - 1] == ' ') && (line[end] == '[' || line[end] == ':');
+  }
+
+  /** Structured data is {@code -} or {@code [ID NAME="VALUE"]}. */
+  private static int behindData(byte[] line, int from, int to) {
+    int at = from;
+    while (at < to && line[at] == '[') {
+      at = ByteSearch.find(line, at, to, (byte) ']') + 1;
+      if (at == 0) {
+        return -1;
+      }
+    }
+    int space = ByteSearch.find(line, at, to, (byte) ' ');
+    return space < 0 ? -1 : space + 1;
+  }
+
+  /** Where its time begins; -1 if it has none. */
+  static int time(byte[] line, int from, int to) {
+    int at = from;
+    while (!LogTimestamp.begins(line, at, to)) {
+      at = ByteSearch.find(line, at, to, (byte) ' ') + 1;
+      if (at == 0) {
+        return -1;
+      }
+    }
+    return at;
+  }
+}

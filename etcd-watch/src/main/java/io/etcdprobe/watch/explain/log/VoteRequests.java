@@ -1,0 +1,117 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.EventType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Requests for votes, which their senders log and their receivers, too. A member that stood still
+ * reads them late, when it goes on: so the logs show a pause that no line is about.
+ */
+final class VoteRequests {
+
+  /** Some hours of elections without an end. */
+  private static final int MOST = 50_000;
+
+  /** A member of a healthy cluster reads a request within milliseconds. */
+  private static final long LATE_NANOS = 200_000_000;
+
+  /**
+   * A request.
+   *
+   * @param from the identifier of its sender
+   * @param to the identifier of its receiver
+   * @param kind {@code MsgVote} or {@code MsgPreVote}
+   */
+  record Request(String from, String to, String kind, String term) {}
+
+  private static final class Times {
+    private final List<Long> sent = new ArrayList<>();
+    private final List<LogLine> read = new ArrayList<>();
+  }
+
+  private final Map<Request, Times> requests = new HashMap<>();
+  private int size;
+
+  /** A request was sent at this time, since the epoch. */
+  void sent(Request request, long at) {
+    if (size++ < MOST) {
+      requests.computeIfAbsent(request, each -> new Times()).sent.add(at);
+    }
+  }
+
+  /** A request was read: its receiver wrote this line. */
+  void read(Request request, LogLine line) {
+    if (size++ < MOST) {
+      requests.computeIfAbsent(request, each -> new Times()).read.add(line);
+    }
+  }
+
+  private record Path(String from, String to) {}
+
+  private record Delay(long nanos, LogLine read) {}
+
+  /** Adds the requests that were read late. */
+  void addLate(EventStore events) {
+    Map<Path, List<Delay>> paths = new HashMap<>();
+    requests.forEach(
+        (request, times) -> {
+          Collections.sort(times.sent);
+          times.read.sort(Comparator.comparingLong(LogLine::at));
+          // Requests on one connection arrive in their order.
+          for (int i = 0; i < Math.min(times.sent.size(), times.read.size()); i++) {
+            LogLine read = times.read.get(i);
+            paths
+                .computeIfAbsent(new Path(request.from, request.to), path -> new ArrayList<>())
+                .add(new Delay(read.at() - times.sent.get(i), read));
+          }
+        });
+    paths.forEach(
+        (path, delays) -> {
+          List<Delay> back = paths.getOrDefault(new Path(path.to, path.from), List.of());
+          delays.forEach(delay -> add(events, path.from, delay, late(delay, delays, back)));
+        });
+  }
+
+  /**
+   * How late a request was read, at least. The clocks' difference is in every delay of a path, and
+   * with the other sign in those of the way back; 0 if nothing shows it.
+   */
+  private static long late(Delay delay, List<Delay> same, List<Delay> back) {
+    long late = Long.MAX_VALUE;
+    if (same.size() > 1) {
+      late = delay.nanos - soonest(same);
+    }
+    if (!back.isEmpty()) {
+      late = Math.min(late, delay.nanos + soonest(back));
+    }
+    return late == Long.MAX_VALUE ? 0 : late;
+  }
+
+  private static long soonest(List<Delay> delays) {
+    return delays.stream().mapToLong(Delay::nanos).min().orElseThrow();
+  }
+
+  private static void add(EventStore events, String from, Delay delay, long late) {
+    if (late >= LATE_NANOS) {
+      LogLine read = delay.read;
+      events.add(
+          Event.of(
+              EventType.LATE_MESSAGE,
+              read.writer().key(),
+              from,
+              read.at() - late,
+              read.at(),
+              1,
+              late / 1e9,
+              late / 1e9,
+              Event.Origin.line(read.source(), read.number())));
+    }
+  }
+}

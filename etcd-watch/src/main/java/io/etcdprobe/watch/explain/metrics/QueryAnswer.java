@@ -1,0 +1,253 @@
+package io.etcdprobe.watch.explain.metrics;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.watch.client.parse.JsonTree;
+import io.etcdprobe.watch.client.parse.MetricsDump;
+import io.etcdprobe.watch.client.parse.NativeHistogram;
+import io.etcdprobe.watch.client.parse.NativeSeries;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a Prometheus answers to {@code /api/v1/query} and {@code query_range}: series with samples,
+ * which are numbers or native histograms; or the series alone, as VictoriaMetrics' {@code
+ * /api/v1/export} writes them. The fields may come in any order. Use from one thread.
+ */
+public final class QueryAnswer {
+
+  /** The fields of a series that stands alone. */
+  private static final Set<String> SERIES = Set.of("metric", "values", "timestamps");
+
+  private static final Pattern BEGIN =
+      Pattern.compile(
+          "\\s*[\\[{].*\"(metric\"\\s*:\\s*\\{|resultType\"\\s*:\\s*\"(matrix|vector))");
+
+  private final String source;
+  private final MetricsDump dump;
+  private final Map<String, Set<String>> targets = new HashMap<>();
+  private String error = "";
+  private boolean answered;
+
+  /**
+   * @param source for people
+   * @param dump takes the samples
+   */
+  public QueryAnswer(String source, MetricsDump dump) {
+    this.source = source;
+    this.dump = dump;
+  }
+
+  /** Whether a file is such an answer, by its beginning. */
+  public static boolean begins(String head) {
+    return BEGIN.matcher(head.replace('\n', ' ')).lookingAt();
+  }
+
+  /** The server's error; empty without one. */
+  String error() {
+    return error;
+  }
+
+  /** Whether there was any data, even if no series. */
+  boolean answered() {
+    return answered;
+  }
+
+  /** The values that the labels {@code job} and {@code instance} had. */
+  Map<String, Set<String>> targets() {
+    return targets;
+  }
+
+  /**
+   * Reads one answer or several.
+   *
+   * @throws IOException if the stream fails or is no JSON; what was before counts
+   * @throws SourceException with a line for the user if a sample is none, or if there are too many
+   */
+  public void read(JsonParser json) throws IOException, SourceException {
+    for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+      if (token == JsonToken.START_OBJECT) {
+        object(json);
+      }
+    }
+  }
+
+  private void object(JsonParser json) throws IOException, SourceException {
+    Map<String, @Nullable Object> alone = new HashMap<>();
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      String field = json.currentName();
+      JsonToken token = json.nextToken();
+      if (SERIES.contains(field)) {
+        alone.put(field, JsonTree.value(json));
+      } else if (field.equals("data") || field.equals("result")) {
+        answered = true;
+        if (token == JsonToken.START_OBJECT) {
+          object(json);
+        } else if (token == JsonToken.START_ARRAY) {
+          while (json.nextToken() == JsonToken.START_OBJECT) {
+            series((Map<?, ?>) Objects.requireNonNull(JsonTree.value(json)));
+          }
+        }
+      } else if (field.equals("error") || field.equals("message")) {
+        error(json, token);
+      } else if (field.equals("warnings") || field.equals("isPartial")) {
+        partial(JsonTree.value(json));
+      } else {
+        json.skipChildren();
+      }
+    }
+    if (alone.containsKey("metric")) {
+      series(alone);
+    }
+  }
+
+  /** A text, or an object with one, as Google's servers write it. */
+  private void error(JsonParser json, JsonToken token) throws IOException, SourceException {
+    if (token == JsonToken.START_OBJECT) {
+      object(json);
+    } else if (token.isScalarValue() && error.isEmpty()) {
+      error = json.getText();
+    } else {
+      json.skipChildren();
+    }
+  }
+
+  /**
+   * {@code "isPartial": true} of VictoriaMetrics, or warnings: a server behind this one did not
+   * answer.
+   */
+  private void partial(@Nullable Object value) {
+    if (value instanceof List<?> warnings && !warnings.isEmpty()) {
+      dump.partial(OneLine.brief(String.valueOf(warnings.getFirst())));
+    } else if (Boolean.TRUE.equals(value)) {
+      dump.partial("isPartial");
+    }
+  }
+
+  private void series(Map<?, ?> series) throws SourceException {
+    Map<String, String> labels = new HashMap<>();
+    if (series.get("metric") instanceof Map<?, ?> metric) {
+      metric.forEach((label, value) -> labels.put((String) label, String.valueOf(value)));
+    }
+    String name = labels.remove("__name__");
+    if (name == null) {
+      return;
+    }
+    for (String label : List.of("job", "instance")) {
+      String value = labels.get(label);
+      if (value != null) {
+        targets.computeIfAbsent(label, key -> new TreeSet<>()).add(value);
+      }
+    }
+    List<List<?>> numbers = samples(series, "value");
+    MetricsDump.Samples taker = numbers.isEmpty() ? null : dump.series(source, name, labels);
+    if (taker != null) {
+      for (List<?> sample : numbers) {
+        dump.add(taker, nanos(sample), number(sample.getLast()));
+      }
+    }
+    List<List<?>> histograms = samples(series, "histogram");
+    NativeSeries nativeTaker = histograms.isEmpty() ? null : dump.histograms(source, name, labels);
+    if (nativeTaker != null) {
+      for (List<?> sample : histograms) {
+        nativeTaker.add(nanos(sample), histogram(sample.getLast()));
+      }
+    }
+  }
+
+  /** A series has one sample or several: {@code value} or {@code values}. */
+  private List<List<?>> samples(Map<?, ?> series, String key) throws SourceException {
+    List<Object> all = new ArrayList<>();
+    if (series.get(key) instanceof List<?> one) {
+      all.add(one);
+    }
+    if (series.get(key + "s") instanceof List<?> several) {
+      if (key.equals("value") && series.get("timestamps") instanceof List<?> times) {
+        for (int i = 0; i < Math.min(times.size(), several.size()); i++) {
+          all.add(Arrays.asList(seconds(times.get(i)), several.get(i)));
+        }
+      } else {
+        all.addAll(several);
+      }
+    }
+    List<List<?>> samples = new ArrayList<>();
+    for (Object sample : all) {
+      samples.add(list(sample, 2));
+    }
+    return samples;
+  }
+
+  private List<?> list(@Nullable Object value, int size) throws SourceException {
+    if (value instanceof List<?> list && list.size() == size) {
+      return list;
+    }
+    throw strange(value);
+  }
+
+  /** Of a time in milliseconds. */
+  private double seconds(@Nullable Object millis) throws SourceException {
+    if (millis instanceof Number number) {
+      return number.doubleValue() / 1e3;
+    }
+    throw strange(millis);
+  }
+
+  /** {@code [SECONDS, "VALUE"]}. */
+  private long nanos(List<?> sample) throws SourceException {
+    if (sample.getFirst() instanceof Number seconds) {
+      return Math.round(seconds.doubleValue() * 1e3) * 1_000_000L;
+    }
+    throw strange(sample.getFirst());
+  }
+
+  /** {@code {"count":"..","sum":"..","buckets":[[RULE, "LOWER", "UPPER", "COUNT"], ..]}}. */
+  private NativeHistogram histogram(@Nullable Object value) throws SourceException {
+    if (!(value instanceof Map<?, ?> histogram)) {
+      throw strange(value);
+    }
+    List<NativeHistogram.Bucket> buckets = new ArrayList<>();
+    if (histogram.get("buckets") instanceof List<?> all) {
+      for (Object each : all) {
+        List<?> parts = list(each, 4);
+        buckets.add(
+            new NativeHistogram.Bucket(
+                number(parts.get(1)), number(parts.get(2)), number(parts.get(3))));
+      }
+    }
+    return new NativeHistogram(
+        number(histogram.get("count")), number(histogram.get("sum")), buckets);
+  }
+
+  private double number(@Nullable Object value) throws SourceException {
+    String text = String.valueOf(value);
+    try {
+      return switch (text) {
+        case "+Inf" -> Double.POSITIVE_INFINITY;
+        case "-Inf" -> Double.NEGATIVE_INFINITY;
+        // The mark of a series that ended, in an export.
+        case "null" -> Double.NaN;
+        default -> Double.parseDouble(text);
+      };
+    } catch (NumberFormatException strange) {
+      throw strange(value);
+    }
+  }
+
+  private SourceException strange(@Nullable Object value) {
+    return new SourceException(
+        Kind.GARBAGE,
+        source + ": a sample has the value '" + OneLine.brief(String.valueOf(value)) + "'");
+  }
+}

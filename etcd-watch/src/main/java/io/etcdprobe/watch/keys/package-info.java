@@ -1,5 +1,0 @@
-/** Short watches on the keys of a cluster, when a finding needs them. */
-@NullMarked
-package io.etcdprobe.watch.keys;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,352 @@
+package io.etcdprobe.watch.live.fleet;
+
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.Transport;
+import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.live.polling.SharedLimits;
+import io.etcdprobe.watch.live.timer.SleepClock;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches many clusters. Each is polled in rounds and evaluated after each round. Clusters with
+ * unusual answers are polled each second, up to a limited number. Rounds are spread over the
+ * interval.
+ *
+ * <p>One thread starts and evaluates all clusters in turn. A faulty cluster delays only its own
+ * requests.
+ */
+public final class Fleet implements AutoCloseable {
+
+  /** Most clusters that are polled each second at the same time. */
+  private static final int FULL_RATE = 16;
+
+  /** Most concurrent requests to members that answer, and as many to those that do not. */
+  private static final int REQUESTS = 256;
+
+  /** A few clusters start one after the other and need not be spread over the interval. */
+  private static final long LONGEST_GAP_NANOS = 100_000_000L;
+
+  /** Delay of an evaluation after an unusual answer, so that the other answers are available. */
+  private static final long SOON_NANOS = 250_000_000L;
+
+  /** Interval of the check of all pending reads for a hang. */
+  private static final long PULSES_NANOS = 100_000_000L;
+
+  private static final long IDLE_NANOS = 1_000_000_000L;
+
+  /** Shorter than the time between two requests, so that a silent sidecar is reported. */
+  private static final Duration SIDECAR_TIMEOUT = Duration.ofSeconds(8);
+
+  private final SleepClock clock;
+  private final long roundNanos;
+  private final AutoCloseable shared;
+  private final ClusterWatch.Opening opening;
+  private final Sidecars.Source sidecars;
+  private final Consumer<ClusterState> judged;
+
+  /** In the order of the plans. Guarded by this. */
+  private final Map<String, ClusterWatch> clusters = new LinkedHashMap<>();
+
+  /** Clusters without a plan, to be closed. Guarded by this. */
+  private final List<ClusterWatch> left = new ArrayList<>();
+
+  private @Nullable Thread thread;
+
+  /** Used by the thread only. */
+  private long lookedAt;
+
+  private volatile boolean closed;
+
+  private Fleet(
+      SleepClock clock,
+      Duration round,
+      AutoCloseable shared,
+      ClusterWatch.Opening opening,
+      Sidecars.Source sidecars,
+      Consumer<ClusterState> judged) {
+    this.clock = clock;
+    this.roundNanos = round.toNanos();
+    this.shared = shared;
+    this.opening = opening;
+    this.sidecars = sidecars;
+    this.judged = judged;
+  }
+
+  /**
+   * Starts without clusters.
+   *
+   * @param round time between two rounds of requests to a cluster while nothing is unusual
+   * @param judged receives each cluster after each evaluation, on a thread of the fleet; must not
+   *     block
+   */
+  public static Fleet start(Duration round, Consumer<ClusterState> judged) {
+    Transport transport = Transport.ofMany();
+    SharedLimits sharedLimits = SharedLimits.of(SleepClock.SYSTEM, FULL_RATE, REQUESTS);
+    return start(
+        SleepClock.SYSTEM,
+        round,
+        () -> {
+          sharedLimits.close();
+          transport.close();
+        },
+        plan -> {
+          MemberSources sources =
+              new MemberSources(
+                  Credentials.of(plan.access()),
+                  plan.timeout(),
+                  plan.metricsEndpoints(),
+                  transport);
+          return Watch.start(
+              SleepClock.SYSTEM, options(plan, round), sources::source, sharedLimits);
+        },
+        Fleet::latest,
+        judged);
+  }
+
+  private static WatchReport latest(ClusterPlan plan, URI sidecar)
+      throws SourceException, AccessException, InterruptedException {
+    Credentials credentials = Credentials.of(plan.access().certificates());
+    Duration timeout =
+        plan.timeout().compareTo(SIDECAR_TIMEOUT) < 0 ? plan.timeout() : SIDECAR_TIMEOUT;
+    return SidecarHttp.lastVerdict(credentials, sidecar, timeout, SidecarHttp.OLDEST, false)
+        .watch();
+  }
+
+  /**
+   * The same with the caller's clock and watches.
+   *
+   * @param shared by the watches; closed at the end
+   * @param sidecars asks the members' sidecars
+   */
+  static Fleet start(
+      SleepClock clock,
+      Duration round,
+      AutoCloseable shared,
+      ClusterWatch.Opening opening,
+      Sidecars.Source sidecars,
+      Consumer<ClusterState> judged) {
+    Fleet fleet = new Fleet(clock, round, shared, opening, sidecars, judged);
+    fleet.thread = clock.start(Thread.ofPlatform().daemon().name("fleet"), fleet::run);
+    return fleet;
+  }
+
+  static WatchOptions options(ClusterPlan plan, Duration round) {
+    return WatchOptions.inRounds(
+        plan.endpoints(), round, plan.canary(), plan.discover(), plan.timing());
+  }
+
+  /**
+   * Watches the clusters of these plans from now on. Watches with an unchanged plan continue;
+   * others end.
+   */
+  public void follow(Collection<ClusterPlan> plans) {
+    synchronized (this) {
+      Set<String> names = plans.stream().map(ClusterPlan::name).collect(Collectors.toSet());
+      List.copyOf(clusters.keySet()).stream()
+          .filter(name -> !names.contains(name))
+          .forEach(this::leave);
+      List<ClusterPlan> fresh = plans.stream().filter(plan -> !follows(plan)).toList();
+      long gap = Math.min(LONGEST_GAP_NANOS, roundNanos / Math.max(1, fresh.size()));
+      long start = clock.nanoTime();
+      for (ClusterPlan plan : fresh) {
+        leave(plan.name());
+        clusters.put(plan.name(), watch(plan, start));
+        start += gap;
+      }
+    }
+    wake();
+  }
+
+  private ClusterWatch watch(ClusterPlan plan, long startNanos) {
+    return new ClusterWatch(plan, roundNanos, startNanos, new Sidecars(plan, clock, sidecars));
+  }
+
+  private boolean follows(ClusterPlan plan) {
+    ClusterWatch running = clusters.get(plan.name());
+    return running != null && running.plan().equals(plan);
+  }
+
+  private void leave(String name) {
+    ClusterWatch running = clusters.remove(name);
+    if (running != null) {
+      left.add(running);
+    }
+  }
+
+  /** Watches one more cluster, or continues if its plan is unchanged. */
+  public void add(ClusterPlan plan) {
+    synchronized (this) {
+      if (follows(plan)) {
+        return;
+      }
+      leave(plan.name());
+      clusters.put(plan.name(), watch(plan, clock.nanoTime()));
+    }
+    wake();
+  }
+
+  /** Ends the watch of a cluster. */
+  public void remove(String name) {
+    synchronized (this) {
+      leave(name);
+    }
+    wake();
+  }
+
+  /** The present state of all clusters. */
+  public synchronized FleetReport report() {
+    return FleetReport.of(
+        clock.instant(), clusters.values().stream().map(ClusterWatch::state).toList());
+  }
+
+  /** The present state of a cluster; null if no cluster has this name. */
+  public synchronized @Nullable ClusterState cluster(String name) {
+    ClusterWatch running = clusters.get(name);
+    return running == null ? null : running.state();
+  }
+
+  /**
+   * The fdatasyncs of a cluster's members in the last day; null if no cluster has this name, or if
+   * it is not watched yet.
+   */
+  public synchronized @Nullable Heatmap heatmap(String name) {
+    ClusterWatch running = clusters.get(name);
+    return running == null ? null : running.heatmap(clock.instant());
+  }
+
+  private void wake() {
+    Thread sleeper = thread;
+    if (sleeper != null) {
+      clock.wake(sleeper);
+    }
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        try {
+          turn();
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError defect) {
+          // This thread must continue: without it, the reports would no longer change.
+          clock.sleep(IDLE_NANOS);
+        }
+      }
+    } catch (InterruptedException ended) {
+      // Closing.
+    }
+  }
+
+  /** Evaluates the cluster that is due, or waits until one is. */
+  private void turn() throws InterruptedException {
+    closeLeft();
+    lookAtPulses();
+    ClusterWatch next = next();
+    long wait = next == null ? IDLE_NANOS : next.due() - clock.nanoTime();
+    if (wait > 0) {
+      clock.nap(Math.min(wait, PULSES_NANOS), () -> next() == next);
+    } else if (next != null) {
+      step(next);
+    }
+  }
+
+  /** Detects a hanging leader before its next round. */
+  private void lookAtPulses() {
+    long now = clock.nanoTime();
+    if (now - lookedAt >= PULSES_NANOS) {
+      lookedAt = now;
+      List<ClusterWatch> all;
+      synchronized (this) {
+        all = List.copyOf(clusters.values());
+      }
+      for (ClusterWatch cluster : all) {
+        guarded(cluster, cluster::lookAtPulse);
+      }
+    }
+  }
+
+  private void step(ClusterWatch cluster) {
+    guarded(
+        cluster,
+        () ->
+            cluster.step(
+                clock.nanoTime(),
+                opening,
+                () -> {
+                  cluster.dueBy(clock.nanoTime() + SOON_NANOS);
+                  wake();
+                }));
+  }
+
+  /** Runs a step for one cluster and reports its new state. A defect does not affect the others. */
+  private void guarded(ClusterWatch cluster, Runnable work) {
+    ClusterState before = cluster.state();
+    try {
+      work.run();
+    } catch (RuntimeException | OutOfMemoryError | StackOverflowError defect) {
+      cluster.failed("defect in etcd-probe: " + defect, clock.nanoTime());
+    }
+    if (!cluster.state().equals(before)) {
+      judged.accept(cluster.state());
+    }
+  }
+
+  /** The cluster that is due first; null without clusters. */
+  private synchronized @Nullable ClusterWatch next() {
+    ClusterWatch first = null;
+    for (ClusterWatch cluster : clusters.values()) {
+      if (first == null || cluster.due() - first.due() < 0) {
+        first = cluster;
+      }
+    }
+    return first;
+  }
+
+  private void closeLeft() {
+    List<ClusterWatch> closing;
+    synchronized (this) {
+      closing = List.copyOf(left);
+      left.clear();
+    }
+    closing.forEach(ClusterWatch::close);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    Thread running = thread;
+    if (running != null) {
+      running.interrupt();
+      try {
+        running.join(IDLE_NANOS / 1_000_000);
+      } catch (InterruptedException hurried) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    follow(List.of());
+    closeLeft();
+    try {
+      shared.close();
+    } catch (Exception ignored) {
+      // It is no longer used.
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.etcdprobe.watch.live.load;
+
+import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
+import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.RaftTraffic;
+import io.etcdprobe.core.attribution.keys.TopReport;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.window.DatabaseSize;
+import io.etcdprobe.watch.client.grpc.KeyWatch;
+import io.etcdprobe.watch.live.loop.MemberSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what a cluster writes, by a watch on the keys of one member, and reads meanwhile how the
+ * databases of all given members grow.
+ */
+public final class TopReader {
+
+  private static final long READ_EVERY_NANOS = 2_000_000_000L;
+
+  private final MemberSources sources;
+  private final List<Member> members = new ArrayList<>();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private volatile @Nullable KeyWatch watch;
+
+  /**
+   * @param sources makes the connections
+   * @param endpoints client URLs, at least one
+   * @throws IllegalArgumentException if one is no client URL; the message is for the user
+   */
+  public TopReader(MemberSources sources, List<URI> endpoints) {
+    this.sources = sources;
+    endpoints.forEach(endpoint -> members.add(new Member(endpoint, sources.source(endpoint))));
+  }
+
+  /** Ends the reading early, from another thread. What was counted until then is the result. */
+  public void stop() {
+    stopped.countDown();
+    KeyWatch running = watch;
+    if (running != null) {
+      running.stop();
+    }
+  }
+
+  /**
+   * Counts. An error is a line for the user. Call it once.
+   *
+   * @param nanos how long, above 0
+   */
+  public ReadResult<TopReport> read(Tool tool, KeyWatch.Request request, long nanos)
+      throws InterruptedException {
+    try {
+      URI endpoint = quietest();
+      KeyWatch keys = sources.keyWatch(endpoint);
+      watch = keys;
+      if (stopped.getCount() == 0) {
+        keys.stop();
+      }
+      members.forEach(Member::start);
+      ReadResult<KeyActivity> counted = keys.run(request, nanos);
+      stopped.countDown();
+      List<DatabaseGrowth> databases = new ArrayList<>();
+      RaftTraffic raft = null;
+      for (Member member : members) {
+        DatabaseGrowth database = member.end();
+        if (database != null) {
+          databases.add(database);
+        }
+        if (member.raft != null && (raft == null || member.endpoint.equals(endpoint))) {
+          raft = member.raft;
+        }
+      }
+      KeyActivity activity = counted.answer();
+      return activity == null
+          ? ReadResult.failed(
+              counted.startNanos(), counted.endNanos(), Objects.requireNonNull(counted.error()))
+          : ReadResult.answered(
+              counted.startNanos(),
+              counted.endNanos(),
+              new TopReport(tool, Instant.now(), endpoint.toString(), activity, databases, raft));
+    } finally {
+      members.forEach(member -> member.source.close());
+    }
+  }
+
+  /** A follower, as the leader has more to do; else a member that answers; else the first one. */
+  private URI quietest() {
+    URI answering = null;
+    for (Member member : members) {
+      StatusReading status = member.source.status().answer();
+      if (status != null && !status.learner()) {
+        if (!status.leaderId().equals(status.memberId())) {
+          return member.endpoint;
+        }
+        answering = answering == null ? member.endpoint : answering;
+      }
+    }
+    return answering == null ? members.getFirst().endpoint : answering;
+  }
+
+  /** Reads a member's metrics on a thread of its own. */
+  private final class Member {
+
+    private final URI endpoint;
+    private final MemberSource source;
+    private final List<DatabaseSize> sizes = new ArrayList<>();
+    private @Nullable MetricsReading last;
+    private @Nullable MetricsReading first;
+    private long firstNanos;
+    private @Nullable RaftTraffic raft;
+    private @Nullable Thread thread;
+
+    Member(URI endpoint, MemberSource source) {
+      this.endpoint = endpoint;
+      this.source = source;
+    }
+
+    void start() {
+      thread = Thread.ofVirtual().name(endpoint.getAuthority() + " metrics").start(this::run);
+    }
+
+    private void run() {
+      try {
+        boolean ends;
+        do {
+          ends = stopped.getCount() == 0;
+          ReadResult<MetricsReading> reading = source.metrics();
+          DatabaseSize size = DatabaseSize.of(reading);
+          if (size != null) {
+            sizes.add(size);
+            last = reading.answer();
+          }
+          countEntries(reading);
+        } while (!ends
+            && (stopped.await(READ_EVERY_NANOS, TimeUnit.NANOSECONDS) || stopped.getCount() > 0));
+      } catch (InterruptedException ended) {
+        // What was read counts.
+      }
+    }
+
+    private void countEntries(ReadResult<MetricsReading> reading) {
+      MetricsReading metrics = reading.answer();
+      if (metrics == null) {
+        return;
+      }
+      if (first == null) {
+        first = metrics;
+        firstNanos = reading.endNanos();
+      } else {
+        raft = RaftTraffic.between(first, metrics, reading.endNanos() - firstNanos);
+      }
+    }
+
+    /** Waits for the last reading; null if there are fewer than two. */
+    @Nullable DatabaseGrowth end() throws InterruptedException {
+      if (thread != null) {
+        thread.join();
+      }
+      return last == null || sizes.size() < 2
+          ? null
+          : DatabaseGrowth.of(endpoint.toString(), last, sizes);
+    }
+  }
+}

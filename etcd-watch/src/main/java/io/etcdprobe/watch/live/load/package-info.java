@@ -1,0 +1,5 @@
+/** Measures the load of a live member, for {@code disk --like}. */
+@NullMarked
+package io.etcdprobe.watch.live.load;
+
+import org.jspecify.annotations.NullMarked;

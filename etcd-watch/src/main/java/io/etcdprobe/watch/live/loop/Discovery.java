@@ -1,0 +1,212 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds members to watch in addition to the given endpoints, from the cluster's member list, until
+ * they leave or move to another address. Not thread-safe.
+ */
+final class Discovery {
+
+  /** Time until an address is tried again that led to another member. */
+  private static final long MISLED_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private final Set<URI> given;
+
+  /** Whether every given endpoint is encrypted, so that others must be too. */
+  private final boolean encrypted;
+
+  private final Map<URI, Long> misled = new HashMap<>();
+
+  /**
+   * @param given endpoints that are always watched
+   */
+  Discovery(Collection<URI> given) {
+    this.given = Set.copyOf(given);
+    this.encrypted = given.stream().allMatch(endpoint -> "https".equals(endpoint.getScheme()));
+  }
+
+  /**
+   * Endpoints to add and to remove.
+   *
+   * @param join in the list's order
+   * @param leave never a given endpoint
+   */
+  record Changes(List<URI> join, List<URI> leave) {}
+
+  /**
+   * Keeps an endpoint from being chosen for a member, because it leads to several.
+   *
+   * @param now of the monotonic clock, nanoseconds
+   */
+  void avoid(URI endpoint, long now) {
+    misled.put(endpoint, now);
+  }
+
+  private static boolean shared(URI endpoint, List<MemberInfo> listed) {
+    return listed.stream().filter(member -> serves(member, endpoint)).count() > 1;
+  }
+
+  /**
+   * Compares the watched endpoints with the list.
+   *
+   * @param listed the members, not empty
+   * @param watched the endpoints
+   * @param ids the member found at each endpoint, if any
+   * @param now of the monotonic clock, nanoseconds
+   */
+  Changes changes(List<MemberInfo> listed, Set<URI> watched, Map<URI, String> ids, long now) {
+    misled.values().removeIf(since -> now - since >= MISLED_NANOS);
+    Set<URI> stay = new LinkedHashSet<>(watched);
+    List<URI> leave = new ArrayList<>();
+    for (URI endpoint : watched) {
+      if (!given.contains(endpoint) && leaves(endpoint, listed, ids)) {
+        leave.add(endpoint);
+        stay.remove(endpoint);
+        if (listed.stream().anyMatch(member -> serves(member, endpoint))) {
+          misled.put(endpoint, now);
+        }
+      }
+    }
+    Set<String> found = new LinkedHashSet<>();
+    stay.stream().map(ids::get).filter(Objects::nonNull).forEach(found::add);
+    List<URI> join = new ArrayList<>();
+    for (MemberInfo member : listed) {
+      if (!found.contains(member.id())
+          && stay.stream().noneMatch(at -> serves(member, at) && !taken(at, member, listed, ids))) {
+        Optional<URI> endpoint =
+            endpoints(member)
+                .filter(at -> !misled.containsKey(at) && !stay.contains(at))
+                // A URL that several members advertise may be a load balancer's.
+                .min(Comparator.comparing(at -> shared(at, listed)));
+        endpoint.ifPresent(stay::add);
+        endpoint.ifPresent(join::add);
+      }
+    }
+    return new Changes(join, leave);
+  }
+
+  /**
+   * The listed members that are not watched, with the reason.
+   *
+   * @param listed the members
+   * @param watched the endpoints
+   * @param ids the member found at each endpoint, if any
+   * @param follows whether members that are only listed are watched
+   */
+  List<UnwatchedMember> unwatched(
+      List<MemberInfo> listed, Set<URI> watched, Map<URI, String> ids, boolean follows) {
+    List<UnwatchedMember> unwatched = new ArrayList<>();
+    for (MemberInfo member : listed) {
+      if (ids.containsValue(member.id())
+          || watched.stream()
+              .anyMatch(at -> serves(member, at) && !taken(at, member, listed, ids))) {
+        continue;
+      }
+      if (member.neverStarted()) {
+        unwatched.add(
+            of(
+                member,
+                UnwatchedMember.Kind.NEVER_STARTED,
+                "it was added and has never been started"));
+      } else if (!follows) {
+        unwatched.add(
+            of(
+                member,
+                UnwatchedMember.Kind.NOT_GIVEN,
+                "only the given endpoints are watched (--no-discover)"));
+      } else if (endpoints(member).findAny().isEmpty()) {
+        unwatched.add(of(member, UnwatchedMember.Kind.NO_ADDRESS, reason(member)));
+      } else if (endpoints(member)
+          .allMatch(at -> misled.containsKey(at) || taken(at, member, listed, ids))) {
+        unwatched.add(
+            of(
+                member,
+                UnwatchedMember.Kind.MISLEADING_ADDRESS,
+                "another member answers at " + String.join(", ", member.clientUrls())));
+      }
+    }
+    return unwatched;
+  }
+
+  private static UnwatchedMember of(MemberInfo member, UnwatchedMember.Kind kind, String reason) {
+    return new UnwatchedMember(member.displayName(), member.id(), member.learner(), kind, reason);
+  }
+
+  private String reason(MemberInfo member) {
+    if (member.clientUrls().isEmpty()) {
+      return "it has no client URL (--advertise-client-urls)";
+    }
+    return member.clientUrls().stream()
+        .map(url -> url + ": " + unusable(url))
+        .collect(Collectors.joining("; "));
+  }
+
+  private boolean leaves(URI endpoint, List<MemberInfo> listed, Map<URI, String> ids) {
+    String id = ids.getOrDefault(endpoint, "");
+    if (id.isEmpty()) {
+      return false;
+    }
+    for (MemberInfo member : listed) {
+      if (member.id().equals(id)) {
+        return !member.clientUrls().isEmpty() && !serves(member, endpoint);
+      }
+    }
+    return listed.stream().noneMatch(member -> serves(member, endpoint));
+  }
+
+  /**
+   * Whether another member of the cluster was found at the endpoint. All may have the same URL,
+   * such as {@code http://localhost:2379}.
+   */
+  private static boolean taken(
+      URI endpoint, MemberInfo member, List<MemberInfo> listed, Map<URI, String> ids) {
+    String found = ids.getOrDefault(endpoint, member.id());
+    return !found.equals(member.id())
+        && listed.stream().anyMatch(other -> other.id().equals(found));
+  }
+
+  /** Whether the endpoint is one of the member's client URLs. */
+  static boolean serves(MemberInfo member, URI endpoint) {
+    String plain = plain(endpoint.toString());
+    return member.clientUrls().stream().anyMatch(url -> plain(url).equals(plain));
+  }
+
+  private static String plain(String url) {
+    return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+  }
+
+  /** The member's usable endpoints. */
+  private Stream<URI> endpoints(MemberInfo member) {
+    return member.clientUrls().stream().filter(url -> unusable(url) == null).map(URI::create);
+  }
+
+  /**
+   * Returns why a URL is not used; null if it is. The password must not be sent to an address from
+   * a manipulated list.
+   */
+  private @Nullable String unusable(String url) {
+    String why = ClientUrl.unusable(url);
+    return why == null && encrypted && !ClientUrl.of(url).secure()
+        ? "it is not encrypted, and the given endpoints are; give it as an endpoint too, or let the"
+            + " member advertise https (--advertise-client-urls)"
+        : why;
+  }
+}

@@ -1,0 +1,156 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.sidecar.PeerConnection;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
+import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.HostResolver;
+import io.etcdprobe.watch.client.access.NameService;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+
+/**
+ * Assigns the local member's connections to its peers, by the peer URLs in the member list.
+ * Addresses of several members, or of the local one, are ambiguous and left out. Connections from
+ * an address that is not among a peer's URLs (several addresses, NAT) are left out too.
+ */
+final class PeerAddresses {
+
+  /**
+   * Most ports. The kernel's filter takes 64, and a cluster with more ports is on one machine,
+   * where connections are ambiguous anyway.
+   */
+  private static final int MOST_PORTS = 32;
+
+  /** Timeout of a name lookup. */
+  private static final long LOOKUP_TIMEOUT_NANOS = 2_000_000_000L;
+
+  private record Place(String address, int port) {}
+
+  private final Set<Integer> own = new TreeSet<>();
+  private final Set<Integer> ports = new TreeSet<>();
+  private final Map<Place, String> byPlace = new HashMap<>();
+  private final Map<String, String> byAddress = new HashMap<>();
+
+  /** Whether the member on this machine has an address of it, and whether another one has. */
+  private boolean ownIsLocal;
+
+  private boolean otherIsLocal;
+
+  private PeerAddresses() {}
+
+  /**
+   * Resolves the members' names, which may take two seconds for each URL.
+   *
+   * @param members of the cluster
+   * @param self id of the member on this machine
+   * @param local whether an address is this machine's
+   */
+  static PeerAddresses of(
+      List<MemberInfo> members, String self, NameService names, Predicate<String> local)
+      throws InterruptedException {
+    PeerAddresses found = new PeerAddresses();
+    Map<String, Set<String>> users = new HashMap<>();
+    for (MemberInfo member : members) {
+      for (Place place : places(member, names)) {
+        users.computeIfAbsent(place.address, absent -> new TreeSet<>()).add(member.id());
+        if (member.id().equals(self)) {
+          found.own.add(place.port);
+          found.ownIsLocal |= local.test(place.address);
+        } else {
+          found.byPlace.put(place, member.id());
+          found.otherIsLocal |= local.test(place.address);
+        }
+        found.ports.add(place.port);
+      }
+    }
+    found
+        .byPlace
+        .keySet()
+        .removeIf(place -> users.getOrDefault(place.address, Set.of()).size() > 1);
+    found.byPlace.forEach((place, id) -> found.byAddress.put(place.address, id));
+    return found;
+  }
+
+  private static List<Place> places(MemberInfo member, NameService names)
+      throws InterruptedException {
+    List<Place> places = new ArrayList<>();
+    for (String text : member.peerUrls()) {
+      try {
+        ClientUrl url = ClientUrl.of(text);
+        for (InetAddress address : new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
+          places.add(new Place(plain(address), url.port()));
+        }
+      } catch (IllegalArgumentException | UnknownHostException | TimeoutException unknown) {
+        // Other URLs may resolve.
+      }
+    }
+    return places;
+  }
+
+  /** The address without a zone. */
+  private static String plain(InetAddress address) {
+    return address.getHostAddress().replaceFirst("%.*", "");
+  }
+
+  /** Whether the address is one of this machine. */
+  static boolean local(String address) {
+    try {
+      return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
+    } catch (SocketException unknown) {
+      return false;
+    }
+  }
+
+  /** The ports for the kernel's filter. */
+  Set<Integer> ports() {
+    return Set.copyOf(ports);
+  }
+
+  /** Why the kernel's figures of the connections would be useless; empty if they are not. */
+  String useless() {
+    if (own.isEmpty()) {
+      return "the members' peer addresses are unknown";
+    }
+    if (otherIsLocal && !ownIsLocal) {
+      return "the endpoint leads to another machine's member";
+    }
+    if (ports.size() > MOST_PORTS) {
+      return "the members use " + ports.size() + " peer ports";
+    }
+    return byPlace.isEmpty() ? "no other member has an address of its own" : "";
+  }
+
+  /** Assigns connections to peers. */
+  PeerReading reading(List<TcpConnection> all) {
+    boolean here = false;
+    List<PeerConnection> connections = new ArrayList<>();
+    for (TcpConnection connection : all) {
+      if (connection.state() == State.LISTENING) {
+        here |= own.contains(connection.localPort());
+        continue;
+      }
+      String dialled = byPlace.get(new Place(connection.remoteAddress(), connection.remotePort()));
+      String dialling =
+          own.contains(connection.localPort()) ? byAddress.get(connection.remoteAddress()) : null;
+      if (dialling != null) {
+        connections.add(new PeerConnection(dialling, false, connection));
+      } else if (dialled != null) {
+        connections.add(new PeerConnection(dialled, true, connection));
+      }
+    }
+    return new PeerReading(here, connections);
+  }
+}

@@ -1,0 +1,161 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
+import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.window.PeerPath;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Totals for each peer over all its connections, including ended ones. Use from one thread at a
+ * time.
+ */
+final class PeerCounters {
+
+  /** Two starts of a silence this close are one silence: its start is known to a millisecond. */
+  private static final long SAME_NANOS = 50_000_000;
+
+  private static final class Totals {
+    private long sent;
+    private long resent;
+    private long silences;
+    private long longSilences;
+    private long silenceBegan;
+    private boolean counted;
+    private boolean countedLong;
+  }
+
+  private record Seen(String peer, long sent, long resent) {}
+
+  private final Map<String, Totals> totals = new HashMap<>();
+  private Map<Long, Seen> before = new HashMap<>();
+
+  /**
+   * Adds a reading.
+   *
+   * @param now when it was taken, monotonic nanoseconds
+   * @param talkative ids of the peers that exchange a message with the local member each heartbeat
+   *     interval: all if it leads, else the leader
+   */
+  void see(
+      PeerReading reading,
+      long now,
+      Set<String> talkative,
+      long heartbeatNanos,
+      long electionNanos) {
+    Map<Long, Seen> seen = new HashMap<>();
+    Set<String> peers = new HashSet<>();
+    reading
+        .connections()
+        .forEach(
+            connection -> {
+              TcpConnection tcp = connection.tcp();
+              Seen latest =
+                  new Seen(
+                      connection.peer(),
+                      tcp.sending().sentSegments(),
+                      tcp.sending().resentSegments());
+              seen.put(tcp.id(), latest);
+              peers.add(connection.peer());
+              add(latest, before.get(tcp.id()));
+            });
+    before = seen;
+    for (String peer : peers) {
+      silence(
+          of(peer),
+          silentNanos(path(peer, reading)),
+          now,
+          talkative.contains(peer),
+          heartbeatNanos,
+          electionNanos);
+    }
+  }
+
+  /** A connection may be older than this process, so its first reading only begins the count. */
+  private void add(Seen latest, @Nullable Seen earlier) {
+    if (earlier != null) {
+      Totals sum = of(latest.peer);
+      sum.sent += latest.sent - earlier.sent;
+      sum.resent += latest.resent - earlier.resent;
+    }
+  }
+
+  private static void silence(
+      Totals sum,
+      @Nullable Long silent,
+      long now,
+      boolean talkative,
+      long heartbeatNanos,
+      long electionNanos) {
+    // One heartbeat interval without a message is no silence: that is how often they come.
+    if (silent == null || !talkative || silent <= 2 * heartbeatNanos) {
+      return;
+    }
+    long began = now - silent;
+    if (Math.abs(began - sum.silenceBegan) > SAME_NANOS) {
+      sum.silenceBegan = began;
+      sum.counted = false;
+      sum.countedLong = false;
+    }
+    sum.silences += sum.counted ? 0 : 1;
+    sum.counted = true;
+    if (silent > electionNanos) {
+      sum.longSilences += sum.countedLong ? 0 : 1;
+      sum.countedLong = true;
+    }
+  }
+
+  /** How long nothing has come over any connection; null if nothing ever did. */
+  private static @Nullable Long silentNanos(PeerPath path) {
+    long silent = path.silentNanos();
+    return silent == Long.MAX_VALUE ? null : (Long) silent;
+  }
+
+  private static PeerPath path(String peer, PeerReading reading) {
+    return new PeerPath(peer, reading.to(peer), List.of(), 0);
+  }
+
+  private Totals of(String peer) {
+    return totals.computeIfAbsent(peer, absent -> new Totals());
+  }
+
+  /** The state of the connections to one peer. */
+  PeersReport.Peer report(String id, String name, PeerReading reading) {
+    Totals sum = of(id);
+    PeerPath path = path(id, reading);
+    List<TcpConnection> open = path.open();
+    long roundTrip = path.roundTripNanos();
+    long resend = open.stream().mapToLong(tcp -> tcp.path().resendNanos()).max().orElse(0);
+    long queued = reading.to(id).stream().mapToLong(tcp -> tcp.sending().queuedBytes()).sum();
+    return new PeersReport.Peer(
+        name,
+        open.size(),
+        roundTrip == 0 ? null : (Long) roundTrip,
+        queued,
+        sum.sent,
+        sum.resent,
+        resend == 0 ? null : (Long) resend,
+        silentNanos(path),
+        sum.silences,
+        sum.longSilences,
+        least(open, tcp -> tcp.path().mtuBytes()),
+        least(open, tcp -> tcp.path().segmentBytes()));
+  }
+
+  private static @Nullable Integer least(
+      List<TcpConnection> open, ToIntFunction<TcpConnection> size) {
+    int least = open.stream().mapToInt(size).filter(bytes -> bytes > 0).min().orElse(0);
+    return least == 0 ? null : (Integer) least;
+  }
+
+  /** Removes the peers that are no longer members. */
+  void keep(Set<String> peers) {
+    totals.keySet().retainAll(peers);
+  }
+}

@@ -1,0 +1,149 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects endpoints that do not lead to a single member of the cluster, but to another cluster, a
+ * proxy or a load balancer. etcd's own gRPC proxy lists itself as a member without an identifier
+ * (server/proxy/grpcproxy/cluster.go, MemberList). Behind a load balancer the answers come from one
+ * member now and from another later.
+ */
+final class ProxyDetector {
+
+  private static final String NO_IDENTIFIER = "0";
+
+  private ProxyDetector() {}
+
+  /** An answer: its time and the identifier of the member that gave it. */
+  private record Answer(long nanos, String id) {}
+
+  /**
+   * The identifier of the cluster of most endpoints, by their last answers; empty if unknown. Of
+   * two with as many endpoints, it is the one with more present answers.
+   */
+  static String cluster(Collection<WatchedMember> members) {
+    Map<String, Integer> endpoints = new LinkedHashMap<>();
+    for (WatchedMember member : members) {
+      StatusReading status = member.status.last();
+      if (status != null) {
+        int weight = 2 * members.size() + (member.status.answers() ? 1 : 0);
+        endpoints.merge(status.clusterId(), weight, Integer::sum);
+      }
+    }
+    String most = "";
+    for (Map.Entry<String, Integer> cluster : endpoints.entrySet()) {
+      most = cluster.getValue() > endpoints.getOrDefault(most, 0) ? cluster.getKey() : most;
+    }
+    return most;
+  }
+
+  /**
+   * A report on an endpoint that does not lead to a single member; null if nothing suggests that.
+   *
+   * @param cluster the cluster's identifier
+   */
+  static @Nullable UnwatchedMember of(WatchedMember member, String cluster) {
+    StatusReading status = member.status.last();
+    if (status != null && !status.clusterId().equals(cluster)) {
+      return unwatched(
+          member,
+          UnwatchedMember.Kind.OTHER_CLUSTER,
+          "a member of another cluster is there: watch each cluster by itself");
+    }
+    String reason = reason(member);
+    return reason == null ? null : unwatched(member, UnwatchedMember.Kind.PROXY, reason);
+  }
+
+  private static UnwatchedMember unwatched(
+      WatchedMember member, UnwatchedMember.Kind kind, String reason) {
+    return new UnwatchedMember(member.endpoint.toString(), "", false, kind, reason);
+  }
+
+  private static @Nullable String reason(WatchedMember member) {
+    for (ReadResult<List<MemberInfo>> outcome : member.members.all()) {
+      if (outcome.answer() != null && ofProxy(outcome.answer())) {
+        return "a gRPC proxy answers there and hides the members: give the members' own client"
+            + " URLs";
+      }
+    }
+    return hasSeveralIds(member) && comesBack(answers(member))
+        ? "several members answer there in turn, as behind a load balancer: give the members' own"
+            + " client URLs"
+        : null;
+  }
+
+  /** Whether the list is a gRPC proxy's own, without members. */
+  static boolean ofProxy(List<MemberInfo> listed) {
+    for (MemberInfo member : listed) {
+      if (member.id().equals(NO_IDENTIFIER)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Nearly always it has not, and then the answers need not be sorted. */
+  private static boolean hasSeveralIds(WatchedMember member) {
+    StatusReading last = member.status.last();
+    return last == null
+        || hasOtherId(member.status.all(), StatusReading::memberId, last.memberId())
+        || hasOtherId(member.raft.all(), RaftReading::memberId, last.memberId());
+  }
+
+  private static <T> boolean hasOtherId(
+      List<ReadResult<T>> results, Function<T, String> idOf, String id) {
+    for (ReadResult<T> result : results) {
+      T answer = result.answer();
+      if (answer != null && !idOf.apply(answer).equals(id)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Answer> answers(WatchedMember member) {
+    List<Answer> answers = new ArrayList<>();
+    for (ReadResult<StatusReading> outcome : member.status.all()) {
+      if (outcome.answer() != null) {
+        answers.add(new Answer(outcome.endNanos(), outcome.answer().memberId()));
+      }
+    }
+    for (ReadResult<RaftReading> outcome : member.raft.all()) {
+      if (outcome.answer() != null) {
+        answers.add(new Answer(outcome.endNanos(), outcome.answer().memberId()));
+      }
+    }
+    answers.sort(Comparator.comparingLong(Answer::nanos));
+    return answers;
+  }
+
+  /** Whether a member answers again after another one did, which a replaced member never does. */
+  private static boolean comesBack(List<Answer> answers) {
+    Set<String> gone = new HashSet<>();
+    String last = "";
+    for (Answer answer : answers) {
+      if (!answer.id.equals(last)) {
+        if (gone.contains(answer.id)) {
+          return true;
+        }
+        gone.add(last);
+        last = answer.id;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,306 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.DataHash;
+import io.etcdprobe.core.watch.member.FlagsReading;
+import io.etcdprobe.core.watch.member.HealthReading;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.grpc.HoldKey;
+import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.http.MemberHttp;
+import io.etcdprobe.watch.client.http.PeerCertificates;
+import io.etcdprobe.watch.client.parse.MetricsParser;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.client.start.StartSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a member over gRPC and HTTP. If it has a separate HTTP address, metrics and health are read
+ * there. The live raft state is read at the address that serves it: {@code
+ * --listen-client-http-urls} takes it away from the client URL, and {@code --listen-metrics-urls}
+ * does not have it.
+ */
+final class RemoteSource implements MemberSource {
+
+  /** Time until the start options are read again, as the member may have been restarted. */
+  private static final long OPTIONS_VALID_NANOS = 30_000_000_000L;
+
+  private final NanoClock clock;
+  private final MemberGrpc grpc;
+  private final MemberHttp client;
+  private final Supplier<@Nullable StartSettings> machine;
+  private final Function<URI, MemberHttp> http;
+  private final Credentials credentials;
+  private final MetricsParser parser;
+  private final PeerCertificates certificates;
+
+  /** The separate address of HTTP, given or found; null if HTTP is at the client URL. */
+  private volatile @Nullable MemberHttp apart;
+
+  /** Held while the start options are read, which may take as long as the member hangs. */
+  private final ReentrantLock readingOptions = new ReentrantLock();
+
+  private volatile long optionsReadAt;
+  private volatile @Nullable StartSettings start;
+  private boolean found;
+  private boolean closed;
+
+  /** Whether the client URL has ever answered over gRPC, and over HTTP. */
+  private volatile boolean grpcAnswers;
+
+  private volatile boolean httpAnswers;
+
+  /** Whether the separate address was the last to serve the live raft state. */
+  private volatile boolean raftApart;
+
+  RemoteSource(
+      NanoClock clock,
+      MemberGrpc grpc,
+      MemberHttp client,
+      @Nullable MemberHttp apart,
+      Supplier<@Nullable StartSettings> machine,
+      Function<URI, MemberHttp> http,
+      Credentials credentials,
+      MetricsParser parser,
+      PeerCertificates certificates) {
+    this.clock = clock;
+    this.optionsReadAt = clock.nanoTime() - OPTIONS_VALID_NANOS;
+    this.grpc = grpc;
+    this.client = client;
+    this.apart = apart;
+    this.machine = machine;
+    this.http = http;
+    this.credentials = credentials;
+    this.parser = parser;
+    this.certificates = certificates;
+  }
+
+  /** A request over HTTP. */
+  private interface Request<T> {
+    T send() throws SourceException, InterruptedException;
+  }
+
+  private <T> ReadResult<T> send(Request<T> request) throws InterruptedException {
+    long start = clock.nanoTime();
+    ReadError own = credentials.lacking();
+    if (own != null) {
+      return ReadResult.failed(start, start, own);
+    }
+    try {
+      T answer = request.send();
+      return ReadResult.answered(start, clock.nanoTime(), answer);
+    } catch (SourceException failed) {
+      return ReadResult.failed(start, clock.nanoTime(), credentials.explained(failed.error()));
+    }
+  }
+
+  /**
+   * If the address answers HTTP but not gRPC, it serves HTTP alone. A failure of gRPC there does
+   * not concern the member.
+   */
+  private <T> ReadResult<T> overGrpc(Supplier<ReadResult<T>> request) {
+    ReadError own = credentials.lacking();
+    if (own != null) {
+      long now = clock.nanoTime();
+      return ReadResult.failed(now, now, own);
+    }
+    ReadResult<T> outcome = request.get();
+    ReadError error = outcome.error();
+    if (error == null) {
+      grpcAnswers = true;
+      return outcome;
+    }
+    boolean closed =
+        error.kind() == ReadError.Kind.OTHER || error.kind() == ReadError.Kind.NOT_ETCD;
+    if (!closed || grpcAnswers || !httpAnswers) {
+      return outcome;
+    }
+    return outcome.failed(
+        new ReadError(
+            ReadError.Kind.NOT_ETCD,
+            "this address serves HTTP but not gRPC: give one of --listen-client-urls as endpoint,"
+                + " and this one with --metrics-endpoints"));
+  }
+
+  private MemberHttp pages() {
+    MemberHttp other = apart;
+    return other == null ? client : other;
+  }
+
+  /** Its start options; null if unknown. Never waits for another caller. */
+  private @Nullable StartSettings startSettings() {
+    if (readingOptions.tryLock()) {
+      try {
+        long now = clock.nanoTime();
+        if (now - optionsReadAt >= OPTIONS_VALID_NANOS) {
+          start = machine.get();
+          optionsReadAt = now;
+        }
+      } finally {
+        readingOptions.unlock();
+      }
+    }
+    return start;
+  }
+
+  @Override
+  public @Nullable FlagsReading start() {
+    StartSettings settings = startSettings();
+    return settings == null ? null : settings.reading();
+  }
+
+  /**
+   * Searches a separate HTTP address if the client URL does not serve HTTP; returns whether it
+   * found one.
+   */
+  private boolean finds(@Nullable ReadError error) {
+    if (apart != null || error == null || error.ofMember()) {
+      return false;
+    }
+    StartSettings settings = startSettings();
+    URI address = settings == null ? null : settings.http();
+    return address != null && uses(address);
+  }
+
+  private synchronized boolean uses(URI address) {
+    if (closed) {
+      return false;
+    }
+    apart = http.apply(address);
+    found = true;
+    return true;
+  }
+
+  /**
+   * Drops a found address after a refused connection: the member may have another one after a
+   * restart.
+   */
+  private synchronized void dropAddress(@Nullable ReadError error) {
+    MemberHttp other = apart;
+    if (found
+        && other != null
+        && error != null
+        && error.kind() == ReadError.Kind.REFUSED
+        && clock.nanoTime() - optionsReadAt >= OPTIONS_VALID_NANOS) {
+      found = false;
+      apart = null;
+      other.close();
+    }
+  }
+
+  @Override
+  public ReadResult<StatusReading> status() {
+    return overGrpc(grpc::status);
+  }
+
+  @Override
+  public ReadResult<MetricsReading> metrics() throws InterruptedException {
+    ReadResult<MetricsReading> outcome = send(() -> pages().metrics(parser));
+    httpAnswers |= apart == null && outcome.ok();
+    dropAddress(outcome.error());
+    return finds(outcome.error()) ? send(() -> pages().metrics(parser)) : outcome;
+  }
+
+  @Override
+  public ReadResult<RaftReading> raft() throws InterruptedException {
+    MemberHttp other = apart;
+    if (other == null) {
+      return raft(client);
+    }
+    boolean first = raftApart;
+    ReadResult<RaftReading> outcome = raft(first ? other : client);
+    if (outcome.error() == null || outcome.error().ofMember()) {
+      return outcome;
+    }
+    ReadResult<RaftReading> second = raft(first ? client : other);
+    if (second.ok()) {
+      raftApart = !first;
+      return second;
+    }
+    return outcome;
+  }
+
+  private ReadResult<RaftReading> raft(MemberHttp http) throws InterruptedException {
+    ReadResult<RaftReading> outcome = send(() -> http.raftStatus());
+    httpAnswers |= http == client && outcome.ok();
+    return outcome;
+  }
+
+  @Override
+  public ReadResult<HealthReading> health() throws InterruptedException {
+    return send(() -> pages().health());
+  }
+
+  @Override
+  public ReadResult<List<Alarm>> alarms() {
+    return overGrpc(grpc::alarms);
+  }
+
+  @Override
+  public ReadResult<List<MemberInfo>> members() {
+    return overGrpc(grpc::members);
+  }
+
+  @Override
+  public ReadResult<Long> emptyWrite(String key) {
+    return overGrpc(() -> grpc.emptyWrite(key));
+  }
+
+  @Override
+  public ReadResult<Long> linearizableRead(String key) {
+    return overGrpc(() -> grpc.linearizableRead(key));
+  }
+
+  @Override
+  public ReadResult<Long> serializableRead(String key) {
+    return overGrpc(() -> grpc.serializableRead(key));
+  }
+
+  @Override
+  public ReadResult<DataHash> hash(long revision) {
+    return overGrpc(() -> grpc.hash(revision));
+  }
+
+  @Override
+  public ReadResult<V2Store> v2Store() throws InterruptedException {
+    // It is served where the live raft state is.
+    return send(() -> (raftApart ? pages() : client).v2Store());
+  }
+
+  @Override
+  public ReadResult<Optional<StopHold>> hold() {
+    return overGrpc(() -> new HoldKey(grpc).read().map(entry -> entry.map(HoldKey.Entry::hold)));
+  }
+
+  @Override
+  public ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException {
+    return send(() -> certificates.read(peerUrl));
+  }
+
+  @Override
+  public synchronized void close() {
+    grpc.close();
+    client.close();
+    MemberHttp other = apart;
+    if (other != null) {
+      other.close();
+    }
+    closed = true;
+  }
+}

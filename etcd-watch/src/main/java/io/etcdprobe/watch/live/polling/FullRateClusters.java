@@ -1,0 +1,110 @@
+package io.etcdprobe.watch.live.polling;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Limits how many clusters are polled at the full rate, which is about fifteen times the normal
+ * one. After some time, a cluster makes room for one that waits; one that is only slow makes room
+ * at once for one that fails. Any thread may use it.
+ */
+public final class FullRateClusters {
+
+  /** Time after which a cluster makes room for others that wait. */
+  static final long LONGEST_NANOS = 120_000_000_000L;
+
+  /**
+   * A cluster that was refused within this time is waiting. It tries at least once a round, and a
+   * round takes a minute at most.
+   */
+  private static final long WAITING_NANOS = 65_000_000_000L;
+
+  private static final class Turn {
+    private final long since;
+    private long until;
+    private long failsUntil;
+
+    Turn(long since) {
+      this.since = since;
+      this.failsUntil = since;
+    }
+  }
+
+  private final int most;
+  private final long holdsNanos;
+  private final Map<Object, Turn> turns = new HashMap<>();
+
+  /** Clusters that made room, with the time. Each may try again when another one has its place. */
+  private final Map<Object, Long> gaveWay = new LinkedHashMap<>();
+
+  private long refusedAt;
+  private boolean refused;
+
+  /**
+   * @param most clusters at the full rate at the same time
+   * @param holdsNanos how long a cluster keeps the full rate after it last needed it
+   */
+  FullRateClusters(int most, long holdsNanos) {
+    this.most = most;
+    this.holdsNanos = holdsNanos;
+  }
+
+  /**
+   * Requests or extends the full rate.
+   *
+   * @param fails whether something fails there, rather than being slow or unusual
+   * @param now of a monotonic clock, nanoseconds
+   * @return whether the cluster has the full rate now
+   */
+  synchronized boolean turnsTo(Object cluster, boolean fails, long now) {
+    turns.values().removeIf(turn -> now - turn.until > 0);
+    gaveWay.values().removeIf(since -> now - since > WAITING_NANOS);
+    if (gaveWay.containsKey(cluster)) {
+      return false;
+    }
+    Turn turn = turns.get(cluster);
+    if (turn != null && now - turn.since > LONGEST_NANOS && somebodyWaits(now)) {
+      turns.remove(cluster);
+      gaveWay.put(cluster, now);
+      refused = false;
+      return false;
+    }
+    if (turn == null && turns.size() >= most && !(fails && takenFromASlowOne(now))) {
+      refusedAt = now;
+      refused = true;
+      return false;
+    }
+    if (turn == null) {
+      turn = new Turn(now);
+      turns.put(cluster, turn);
+      gaveWay.keySet().stream().findFirst().ifPresent(gaveWay::remove);
+    }
+    turn.until = now + holdsNanos;
+    turn.failsUntil = fails ? turn.until : turn.failsUntil;
+    return true;
+  }
+
+  private boolean takenFromASlowOne(long now) {
+    Object slow = null;
+    long since = now;
+    for (Map.Entry<Object, Turn> entry : turns.entrySet()) {
+      Turn turn = entry.getValue();
+      if (now - turn.failsUntil >= 0 && (slow == null || turn.since - since < 0)) {
+        slow = entry.getKey();
+        since = turn.since;
+      }
+    }
+    return slow != null && turns.remove(slow) != null;
+  }
+
+  private boolean somebodyWaits(long now) {
+    return refused && now - refusedAt < WAITING_NANOS;
+  }
+
+  /** Releases the full rate of a cluster that is no longer watched. */
+  synchronized void leave(Object cluster) {
+    turns.remove(cluster);
+    gaveWay.remove(cluster);
+  }
+}

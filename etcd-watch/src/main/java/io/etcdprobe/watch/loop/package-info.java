@@ -1,8 +1,0 @@
-/**
- * The watch loop: samplers poll each member and fill histories, and the engine turns these into a
- * report.
- */
-@NullMarked
-package io.etcdprobe.watch.loop;
-
-import org.jspecify.annotations.NullMarked;

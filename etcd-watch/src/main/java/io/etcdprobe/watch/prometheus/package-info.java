@@ -1,5 +1,0 @@
-/** Reads what a Prometheus kept of etcd: over its API, or from an answer that was saved. */
-@NullMarked
-package io.etcdprobe.watch.prometheus;
-
-import org.jspecify.annotations.NullMarked;

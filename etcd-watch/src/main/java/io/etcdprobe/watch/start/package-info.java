@@ -1,5 +1,0 @@
-/** Reads a member's start options: flags, environment and configuration file. */
-@NullMarked
-package io.etcdprobe.watch.start;
-
-import org.jspecify.annotations.NullMarked;

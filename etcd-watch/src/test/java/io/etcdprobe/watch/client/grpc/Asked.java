@@ -1,0 +1,41 @@
+package io.etcdprobe.watch.client.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** The parts of an outcome that tests look at. */
+final class Asked {
+
+  // Held here, since java.util.logging forgets levels of loggers without references.
+  private static final Logger GRPC = Logger.getLogger("io.grpc");
+  private static final Logger NETTY = Logger.getLogger("io.netty");
+
+  /** The timeout of questions that are answered. */
+  static final Duration PATIENT = Duration.ofSeconds(10);
+
+  private Asked() {}
+
+  static void silenceLoggers() {
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    GRPC.setLevel(Level.OFF);
+    NETTY.setLevel(Level.OFF);
+  }
+
+  static <T> T answer(ReadResult<T> outcome) {
+    assertThat(outcome.error()).isNull();
+    return Objects.requireNonNull(outcome.answer());
+  }
+
+  static ReadError error(ReadResult<?> outcome, ReadError.Kind kind) {
+    ReadError error = Objects.requireNonNull(outcome.error(), () -> "answered: " + outcome);
+    assertThat(error.kind()).as(error.text()).isEqualTo(kind);
+    assertThat(error.text()).startsWith("http").doesNotContain("\n");
+    return error;
+  }
+}

@@ -1,0 +1,106 @@
+package io.etcdprobe.watch.client.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.client.parse.VerdictParserTest;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A sidecar's listener, as a client of it sees it. */
+class SidecarHttpTest {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /** When the sidecar of {@link VerdictParserTest} judged. */
+  private static final String THEN = "Date: Fri, 18 Dec 2026 19:00:00 GMT\r\n";
+
+  private static final String MINUTES_LATER = "Date: Fri, 18 Dec 2026 19:05:00 GMT\r\n";
+
+  private static SidecarVerdict ask(Access access, URI address) throws Exception {
+    return SidecarHttp.lastVerdict(
+        Credentials.of(access), address, TIMEOUT, SidecarHttp.OLDEST, false);
+  }
+
+  @Test
+  void shouldGiveTheVerdictAndSendTheUser() throws Exception {
+    String page = VerdictParserTest.page();
+    AtomicReference<String> asked = new AtomicReference<>("");
+    RawServer.Script script =
+        connection -> {
+          ByteArrayOutputStream head = new ByteArrayOutputStream();
+          while (!head.toString(StandardCharsets.US_ASCII).endsWith("\r\n\r\n")) {
+            head.write(connection.getInputStream().read());
+          }
+          asked.set(head.toString(StandardCharsets.US_ASCII));
+          RawServer.send(
+              connection,
+              "HTTP/1.1 200 OK\r\n"
+                  + THEN
+                  + "Content-Length: "
+                  + page.getBytes(StandardCharsets.UTF_8).length
+                  + "\r\n\r\n"
+                  + page);
+        };
+    try (RawServer server = new RawServer(script)) {
+      Access user = new Access(null, null, null, null, "Aladdin", "open sesame");
+
+      assertThat(ask(user, server.http()).member()).isEqualTo("m1");
+      // The example of RFC 7617.
+      assertThat(asked.get())
+          .startsWith("GET /api/v1/status HTTP/1.1\r\n")
+          .contains("\r\nAuthorization: Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==\r\n");
+
+      assertThat(ask(Access.PLAIN, server.http()).member()).isEqualTo("m1");
+      assertThat(asked.get()).doesNotContain("Authorization");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "401 Unauthorized|give --user and --password-file",
+        "503 Service Unavailable|has only just started",
+        "404 Not Found|no etcd-probe sidecar answers there (status 404)",
+        "400 Bad Request|does not understand the request (400)",
+        "200 OK|is not that of etcd-probe sidecar"
+      })
+  void shouldSayWhyThereIsNoVerdict(String status, String reason) throws Exception {
+    try (RawServer server = new RawServer(RawServer.answering(status, "", "{}"))) {
+      assertThat(
+              catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
+          .hasMessageStartingWith(server.http().toString())
+          .hasMessageContaining(reason)
+          .hasMessageNotContainingAny("\n", "the member");
+    }
+  }
+
+  @Test
+  void shouldNotTakeAnOldVerdictForOneOfNow() throws Exception {
+    try (RawServer server =
+        new RawServer(RawServer.answering("200 OK", MINUTES_LATER, VerdictParserTest.page()))) {
+      assertThat(
+              catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
+          .hasMessageContaining("the sidecar has not judged for 300 s");
+    }
+  }
+
+  @Test
+  void shouldSayThatNoSidecarListens() {
+    assertThat(
+            catchThrowableOfType(
+                SourceException.class, () -> ask(Access.PLAIN, URI.create("http://127.0.0.1:1"))))
+        .hasMessageStartingWith("http://127.0.0.1:1: no sidecar listens there");
+  }
+}

@@ -1,0 +1,149 @@
+package io.etcdprobe.watch.client.parse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a sidecar says of its cluster. That it reads what a real one writes is tested with one. */
+public class VerdictParserTest {
+
+  /** A page with every field that is read, and one that is not known. */
+  public static String page() {
+    return """
+    {"schema":"etcd-probe/sidecar/v1","member":"m1","novel":[1,{"a":null}],
+    "time":"2026-12-18T19:00:00.250Z","status":"warning",
+    "cluster":{"id":"cdf8","term":7,"leader":"m2","size":3,"learners":0,"quorum":2,"leader_changes":1},
+    "members":[{"name":"m1","id":"8e9e","endpoint":"http://10.0.0.1:2379","role":"follower",
+      "reachable":true,"version":"3.5.17","risk":0.5,"term":7,"db_bytes":20480,"quota_bytes":null,
+      "latency":{"put":3210000},"troubles":{"health":"late"},"note":null,
+      "timing":{"heartbeat_ns":100000000,"election_ns":1000000000,"origin":"assumed"}}],
+    "unwatched":[{"name":"m3","id":null,"learner":false,"kind":"never-started","reason":"it never came"}],
+    "findings":[{"member":"m1","cause":"disk-slow","severity":"warning","since":"2026-12-18T18:00:00Z",
+      "text":"slow","evidence":{"p99_seconds":{"value":0.02,"source":"metrics"}},"advice":"look",
+      "contributors":[]}],
+    "peers":{"unknown":null,"paths":[{"name":"m2","connections":5,"round_trip_ns":310000,
+      "queued_bytes":0,"sent_segments":86400,"resent_segments":17,
+      "retransmission_timeout_ns":204000000,"silent_ns":null,"silences_over_two_heartbeats":3,
+      "silences_over_election":1,"mtu_bytes":1450,"segment_bytes":1398}]}}
+    """;
+  }
+
+  private static SidecarVerdict parse(String page) throws Exception {
+    return VerdictParser.parse(new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void shouldReadEverythingThatIsSaidOfTheCluster() throws Exception {
+    assertThat(parse(page()))
+        .isEqualTo(
+            new SidecarVerdict(
+                "m1",
+                new WatchReport(
+                    Instant.parse("2026-12-18T19:00:00.250Z"),
+                    WatchStatus.WARNING,
+                    new WatchReport.Cluster("cdf8", 7, "m2", 3, 0, 2, 1),
+                    List.of(
+                        new MemberReport(
+                            "m1",
+                            "8e9e",
+                            "http://10.0.0.1:2379",
+                            "follower",
+                            true,
+                            "3.5.17",
+                            0.5,
+                            7,
+                            20480,
+                            0,
+                            Map.of("put", 3_210_000L),
+                            Map.of("health", "late"),
+                            null,
+                            MemberTiming.ASSUMED)),
+                    List.of(
+                        new UnwatchedMember(
+                            "m3", "", false, UnwatchedMember.Kind.NEVER_STARTED, "it never came")),
+                    List.of(
+                        new Finding(
+                            "m1",
+                            Cause.DISK_SLOW,
+                            Severity.WARNING,
+                            Instant.parse("2026-12-18T18:00:00Z"),
+                            "slow",
+                            List.of(new Evidence("p99_seconds", 0.02, "metrics")),
+                            "look")),
+                    new PeersReport(
+                        "",
+                        List.of(
+                            new PeersReport.Peer(
+                                "m2",
+                                5,
+                                310_000L,
+                                0,
+                                86_400,
+                                17,
+                                204_000_000L,
+                                null,
+                                3,
+                                1,
+                                1450,
+                                1398))),
+                    null)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "disk-slow|disk-moody|use the same version of etcd-probe for both",
+        "\"status\":\"warning\"|\"status\":\"odd\"|use the same version",
+        "sidecar/v1|sidecar/v2|is not that of etcd-probe sidecar",
+        "\"term\":7|\"term\":99999999999999999999|is not that of",
+        "\"term\":7|\"term\":\"7\"|is not that of",
+        "\"heartbeat_ns\":100000000|\"heartbeat_ns\":-1|is not that of",
+        "2026-12-18T19:00:00.250Z|yesterday|is not that of",
+        "\"members\":|\"membres\":|is not that of"
+      })
+  void shouldSayInOneLineThatItCannotReadIt(String part, String other, String reason) {
+    String page = page().replace(part, other);
+    assertThat(page).isNotEqualTo(page());
+
+    assertThat(catchThrowableOfType(SourceException.class, () -> parse(page)))
+        .hasMessageContaining(reason)
+        .hasMessageNotContaining("\n");
+  }
+
+  @Test
+  void shouldRefuseAPageThatWasCutOffAnywhere() {
+    String page = page().strip();
+    for (int end = 0; end < page.length(); end++) {
+      String cut = page.substring(0, end);
+      assertThat(catchThrowable(() -> parse(cut))).as(cut).isInstanceOf(SourceException.class);
+    }
+  }
+
+  @Test
+  void shouldGiveUpOnAPageBeyondMeasure() {
+    String page = page().replace("\"novel\":[1,", "\"novel\":[1," + "0,".repeat(3 << 20));
+
+    assertThat(catchThrowable(() -> parse(page))).isInstanceOf(SourceException.class);
+  }
+}

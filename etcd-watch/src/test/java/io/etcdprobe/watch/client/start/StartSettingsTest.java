@@ -1,0 +1,176 @@
+package io.etcdprobe.watch.client.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What flags, environment and configuration file say, with etcd's precedence. */
+class StartSettingsTest {
+
+  private static List<String> words(String commandLine) {
+    return List.of(commandLine.split(" ", -1));
+  }
+
+  private static ElectionTiming of(String commandLine) {
+    return StartSettings.of(words(commandLine)).reading().timing();
+  }
+
+  private static ElectionTiming timing(int heartbeatMillis, int electionMillis) {
+    return new ElectionTiming(
+        Duration.ofMillis(heartbeatMillis), Duration.ofMillis(electionMillis));
+  }
+
+  @Test
+  void shouldReadFlagsInEveryFormOfGo() {
+    assertThat(of("etcd --heartbeat-interval=150 --election-timeout=1500"))
+        .isEqualTo(timing(150, 1500));
+    assertThat(of("etcd --heartbeat-interval 150 --name a --election-timeout 1500"))
+        .isEqualTo(timing(150, 1500));
+    assertThat(of("etcd -heartbeat-interval=150 -election-timeout 1500"))
+        .isEqualTo(timing(150, 1500));
+  }
+
+  @Test
+  void shouldTakeTheDefaultForTheOneThatIsNotGiven() {
+    assertThat(of("etcd --election-timeout=5000")).isEqualTo(timing(100, 5000));
+    assertThat(of("etcd --heartbeat-interval=200")).isEqualTo(timing(200, 1000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd --unsafe-no-fsync, true",
+    "etcd -unsafe-no-fsync --name a, true",
+    "etcd --name a --unsafe-no-fsync=true, true",
+    "etcd --unsafe-no-fsync=1, true",
+    "etcd --unsafe-no-fsync false, true",
+    "etcd --unsafe-no-fsync=false, false",
+    "etcd --unsafe-no-fsync --unsafe-no-fsync=false, false",
+    "etcd --unsafe-no-fsyncs, false",
+    "etcd unsafe-no-fsync, false",
+    "etcd ---unsafe-no-fsync, false",
+    "etcd -- --unsafe-no-fsync, false",
+    "etcd --config-file=/etc/etcd.yaml --unsafe-no-fsync, false",
+    "etcd, false"
+  })
+  void shouldTellAMemberThatMakesNothingDurable(String commandLine, boolean unsafe) {
+    assertThat(StartSettings.of(words(commandLine)).reading().unsafe()).isEqualTo(unsafe);
+  }
+
+  @Test
+  void shouldTakeTheLastOfSeveral() {
+    assertThat(of("etcd --election-timeout=5000 --election-timeout 2000"))
+        .isEqualTo(timing(100, 2000));
+  }
+
+  @Test
+  void shouldNotTakeOtherArgumentsForTheFlags() {
+    assertThat(
+            of(
+                "etcd --election-timeouts=5000 election-timeout=5000 ---election-timeout=5000"
+                    + " --data-dir=--election-timeout=5000 -- --election-timeout=5000"))
+        .isNull();
+  }
+
+  @Test
+  void shouldNotTellFromALineThatDoesNot() {
+    assertThat(StartSettings.of(List.of()).reading().timing()).isNull();
+    assertThat(of("etcd --name a")).as("the environment may tell").isNull();
+    assertThat(of("etcd --config-file=/etc/etcd.yaml --election-timeout=5000")).isNull();
+    assertThat(of("etcd --config-file /etc/etcd.yaml")).isNull();
+    assertThat(of("etcd --election-timeout")).isNull();
+    assertThat(of("etcd --election-timeout=")).isNull();
+    assertThat(of("etcd --election-timeout=1s")).isNull();
+    assertThat(of("etcd --election-timeout=-5")).isNull();
+    assertThat(of("etcd --election-timeout=99999999999")).isNull();
+    assertThat(of("etcd --heartbeat-interval=900 --election-timeout=1000")).isNull();
+    assertThat(of("etcd --heartbeat-interval=0")).isNull();
+  }
+
+  /** As kubespray and OpenShift start members. */
+  @Test
+  void shouldReadTheEnvironmentAfterTheFlags() {
+    Map<String, String> environment =
+        Map.of(
+            "ETCD_HEARTBEAT_INTERVAL", "250",
+            "ETCD_ELECTION_TIMEOUT", "5000",
+            "ETCD_UNSAFE_NO_FSYNC", "true",
+            "ETCD_CONFIG_FILE", "");
+
+    assertThat(StartSettings.configFile(List.of("etcd"), environment)).isNull();
+    assertThat(StartSettings.of(List.of("etcd"), environment).reading())
+        .satisfies(start -> assertThat(start.timing()).isEqualTo(timing(250, 5000)))
+        .satisfies(start -> assertThat(start.unsafe()).isTrue());
+    assertThat(
+            StartSettings.of(words("etcd --heartbeat-interval=500"), environment)
+                .reading()
+                .timing())
+        .isEqualTo(timing(500, 5000));
+  }
+
+  /** Nothing else can set it, so it has etcd's defaults for certain. */
+  @Test
+  void shouldKnowTheDefaultsOfAMemberThatSetsNothing() {
+    StartSettings settings = StartSettings.of(List.of("etcd"), Map.of());
+
+    assertThat(settings.reading().timing()).isEqualTo(ElectionTiming.DEFAULT);
+    assertThat(settings.fits(ClientUrl.of("http://127.0.0.1:2379"))).isEqualTo(2);
+    assertThat(settings.http()).isNull();
+  }
+
+  @Test
+  void shouldKnowWhichFileCounts() {
+    Map<String, String> environment = Map.of("ETCD_CONFIG_FILE", "/b");
+
+    assertThat(StartSettings.configFile(words("etcd --config-file=/a"), environment))
+        .isEqualTo("/a");
+    assertThat(StartSettings.configFile(words("etcd --config-file="), environment)).isEqualTo("/b");
+    assertThat(StartSettings.configFile(List.of("etcd"), Map.of())).isNull();
+  }
+
+  @Test
+  void shouldReadAFileAsRke2WritesIt() {
+    StartSettings settings =
+        StartSettings.ofFile(
+            Map.of(
+                "heartbeat-interval", "500",
+                "election-timeout", "5000",
+                "listen-client-urls", "https://127.0.0.1:2379,https://10.0.0.1:2379",
+                "listen-client-http-urls", "https://127.0.0.1:2382",
+                "listen-metrics-urls", "http://127.0.0.1:2381"));
+
+    assertThat(settings.reading().timing()).isEqualTo(timing(500, 5000));
+    assertThat(settings.http()).isEqualTo(URI.create("https://127.0.0.1:2382"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://127.0.0.1:2379, https://127.0.0.1:2379, 2",
+    "https://127.0.0.1:2379, https://localhost:2379, 2",
+    "https://0.0.0.0:2379, https://10.0.0.1:2379, 2",
+    "https://127.0.0.2:2379, https://127.0.0.1:2379, 1",
+    "https://127.0.0.1:2380, https://127.0.0.1:2379, 0",
+    "unix://socket, https://127.0.0.1:2379, 0",
+    "'', https://127.0.0.1:2379, 0"
+  })
+  void shouldFitAnEndpoint(String urls, String endpoint, int fits) {
+    assertThat(
+            StartSettings.ofFile(Map.of("listen-client-urls", urls)).fits(ClientUrl.of(endpoint)))
+        .isEqualTo(fits);
+  }
+
+  @Test
+  void shouldAskAWildcardAddressOnThisMachine() {
+    assertThat(
+            StartSettings.of(words("etcd --listen-metrics-urls=nonsense,http://0.0.0.0:2381"))
+                .http())
+        .isEqualTo(URI.create("http://127.0.0.1:2381"));
+  }
+}

@@ -1,0 +1,222 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.airlift.compress.zstd.ZstdOutputStream;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
+
+/** Folders and archives, whose files may have the same names, or be damaged. */
+class FoldersTest {
+
+  private static final String STALL =
+      "{\"level\":\"warn\",\"ts\":\"2026-12-01T06:30:00.1Z\",\"caller\":\"wal/wal.go:1\","
+          + "\"msg\":\"slow fdatasync\",\"took\":\"3.5s\"}\n";
+
+  @TempDir Path directory;
+
+  private final HistoryReader reader =
+      new HistoryReader(
+          new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+
+  /** Each node's collector calls its files the same. */
+  @Test
+  void shouldTellMembersApartWhoseMetricsHaveTheSameFileName() throws IOException {
+    for (int member = 1; member <= 3; member++) {
+      StringBuilder metrics = new StringBuilder();
+      for (int scrape = 0; scrape < 8; scrape++) {
+        metrics.append(
+            """
+            etcd_server_id{server_id="%d"} 1 %3$d
+            etcd_server_heartbeat_send_failures_total %2$d %3$d
+            etcd_server_has_leader 1 %3$d
+            process_start_time_seconds 1796000000 %3$d
+            """
+                .formatted(member, member == 1 ? 9 * scrape : 0, 1_797_000_000L + 15 * scrape));
+      }
+      Path folder = Files.createDirectory(directory.resolve("node" + member));
+      Files.writeString(folder.resolve("metrics.txt"), metrics);
+      reader.read(folder);
+    }
+
+    Explanation explanation = reader.explain("test");
+
+    assertThat(explanation.members()).hasSize(3);
+    assertThat(explanation.incidents().getFirst().course())
+        .filteredOn(event -> event.type() == EventType.LATE_HEARTBEAT)
+        .extracting(Event::member)
+        .containsOnly("metrics.txt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tar", "tar.gz", "tar.zst", "tar.xz"})
+  void shouldSayThatAnArchiveBreaksOffInAFileThatIsPassedOver(String type) throws IOException {
+    // Zstandard gives nothing away before some megabytes.
+    byte[] picture = new byte[type.equals("tar.zst") ? 20_000_000 : 600_000];
+    new Random(5).nextBytes(picture);
+    System.arraycopy("BZh9".getBytes(StandardCharsets.US_ASCII), 0, picture, 0, 4);
+    ByteArrayOutputStream archive = new ByteArrayOutputStream();
+    try (OutputStream out =
+        switch (type) {
+          case "tar.gz" -> new GZIPOutputStream(archive);
+          case "tar.zst" -> new ZstdOutputStream(archive);
+          case "tar.xz" -> new XZOutputStream(archive, new LZMA2Options(0));
+          default -> archive;
+        }) {
+      out.write(StoreFormatsTest.entry("m1.log", STALL.getBytes(StandardCharsets.UTF_8)));
+      out.write(StoreFormatsTest.entry("pictures.bz2", picture));
+      out.write(new byte[1024]);
+    }
+    Path file = directory.resolve("bundle." + type);
+    Files.write(file, Arrays.copyOf(archive.toByteArray(), archive.size() / 2));
+
+    // As standard input, which can be skipped beyond its end.
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      reader.read(in, "bundle");
+    }
+    Explanation explanation = reader.explain("test");
+
+    assertThat(explanation.incidents()).hasSize(1);
+    assertThat(explanation.sources().getLast().problem())
+        .startsWith("breaks off: ")
+        .doesNotContain("null");
+  }
+
+  /** The log of the member that matters may be among them. */
+  @Test
+  void shouldSayWhichFileOfAFolderWasNotRead() throws IOException {
+    Files.writeString(directory.resolve("list.txt"), "milk\nbread\n");
+    Files.writeString(directory.resolve("m1.log"), STALL);
+    Files.writeString(directory.resolve("m2.log.bz2"), "BZh91AY");
+    reader.read(directory);
+
+    assertThat(reader.explain("test").sources())
+        .contains(
+            SourceFacts.unread(
+                directory + ": 2 other files",
+                "of which 1 was not read: m2.log.bz2 is packed in a way that is not known; unpack"
+                    + " it"));
+  }
+
+  private static byte[] zipOfTwoLogs() throws IOException {
+    ByteArrayOutputStream archive = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(archive)) {
+      zip.putNextEntry(new ZipEntry("logs/"));
+      zip.putNextEntry(new ZipEntry("logs/m1.json"));
+      zip.write(("[" + STALL + "]").getBytes(StandardCharsets.UTF_8));
+      zip.putNextEntry(new ZipEntry("logs/m2.log.xz"));
+      XZOutputStream xz = new XZOutputStream(zip, new LZMA2Options(0));
+      xz.write(STALL.getBytes(StandardCharsets.UTF_8));
+      xz.finish();
+    }
+    return archive.toByteArray();
+  }
+
+  @Test
+  void shouldReadEachFileOfAZipArchive() throws IOException {
+    reader.read(new ByteArrayInputStream(zipOfTwoLogs()), "bundle.zip");
+
+    Explanation explanation = reader.explain("test");
+    assertThat(explanation.members())
+        .extracting(MemberCoverage::member)
+        .containsExactly("bundle.zip/logs/m1.json", "bundle.zip/logs/m2.log");
+    assertThat(explanation.sources()).hasSize(2).allMatch(source -> source.problem() == null);
+  }
+
+  @Test
+  void shouldGiveAReasonWhereverAZipArchiveIsDamaged() throws IOException {
+    byte[] whole = zipOfTwoLogs();
+    for (int at = 0; at < whole.length; at++) {
+      reader.read(new ByteArrayInputStream(whole, 0, at), "cut.zip");
+      byte[] damaged = whole.clone();
+      damaged[at] = -1;
+      reader.read(new ByteArrayInputStream(damaged), "damaged.zip");
+    }
+
+    assertThat(reader.explain("test").sources().stream().map(SourceFacts::problem))
+        .filteredOn(problem -> problem != null)
+        .hasSizeGreaterThan(whole.length / 2)
+        .noneMatch(problem -> problem.contains("null"));
+  }
+
+  private void assertReportsTruncationAndKeepsTheStall(byte[] archive, int length) {
+    HistoryReader fresh =
+        new HistoryReader(
+            new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+    fresh.read(new ByteArrayInputStream(archive, 0, length), "bundle");
+    Explanation explanation = fresh.explain("test");
+
+    assertThat(explanation.incidents()).as("cut at %d", length).isNotEmpty();
+    assertThat(explanation.sources().getLast().problem())
+        .as("cut at %d", length)
+        .startsWith("breaks off: ");
+  }
+
+  @Test
+  void reportsATarArchiveThatEndsBetweenTwoFiles() {
+    byte[] first = StoreFormatsTest.entry("m1.log", STALL.getBytes(StandardCharsets.UTF_8));
+
+    assertReportsTruncationAndKeepsTheStall(first, first.length);
+  }
+
+  @Test
+  void reportsAZipArchiveThatEndsAnywhereAfterItsFirstFile() throws IOException {
+    byte[] whole = zipOfTwoLogs();
+    String text = new String(whole, StandardCharsets.ISO_8859_1);
+    int second = text.lastIndexOf("PK\3\4");
+
+    for (int length = second; length <= text.lastIndexOf("PK\5\6"); length++) {
+      assertReportsTruncationAndKeepsTheStall(whole, length);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log.gz", "tar.gz"})
+  void readsASmallCompressedFileUpToWhereItIsTruncated(String type) throws IOException {
+    byte[] log = STALL.getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+      out.write(type.equals("tar.gz") ? StoreFormatsTest.entry("m1.log", log) : log);
+      out.flush();
+
+      assertReportsTruncationAndKeepsTheStall(packed.toByteArray(), packed.size());
+    }
+  }
+
+  @Test
+  void reportsAFileOfADirectoryThatIsTruncatedInItsFirstLine() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(packed, true)) {
+      out.write(STALL.getBytes(StandardCharsets.UTF_8), 0, 20);
+      out.flush();
+      Files.write(directory.resolve("m2.log.gz"), packed.toByteArray());
+    }
+    reader.read(directory);
+
+    assertThat(reader.explain("test").sources().getLast().problem()).contains("m2.log.gz");
+  }
+}

@@ -1,0 +1,300 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.finding.Cause;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The same few lines, as log stores and tools export them. */
+class FormatsTest {
+
+  private static final Path FORMATS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "formats");
+
+  static Explanation explained(byte[] file) {
+    return explained(List.of(file), "the-file");
+  }
+
+  static Explanation explained(List<byte[]> files, String name) {
+    HistoryReader reader =
+        new HistoryReader(
+            new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+    for (int i = 0; i < files.size(); i++) {
+      reader.read(
+          new ByteArrayInputStream(files.get(i)), files.size() == 1 ? name : name + (i + 1));
+    }
+    return reader.explain("test");
+  }
+
+  static byte[] read(String format) throws IOException {
+    return Files.readAllBytes(FORMATS.resolve(format));
+  }
+
+  static byte[] bytes(List<String> lines) {
+    return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** What happened, whatever the members are called. */
+  static List<String> events(Explanation explanation) {
+    return explanation.incidents().stream()
+        .flatMap(
+            incident ->
+                incident.course().stream()
+                    .map(
+                        event -> event.type() + " " + event.count() + " " + event.atLeastSeconds()))
+        .sorted()
+        .toList();
+  }
+
+  static List<String> suspects(Explanation explanation) {
+    return explanation.incidents().stream()
+        .flatMap(incident -> incident.suspects().stream())
+        .map(
+            suspect ->
+                "%s %s %.3f".formatted(suspect.member(), suspect.cause(), suspect.confidence()))
+        .toList();
+  }
+
+  /** The lines as etcd wrote them: the message of each record of Docker. */
+  private static List<String> plain() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String line : Files.readAllLines(FORMATS.resolve("docker-json-file.log"))) {
+      try (JsonParser json = new JsonFactory().createParser(line)) {
+        json.nextToken();
+        json.nextToken();
+        lines.add(String.valueOf(json.nextTextValue()).strip());
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> capnslog() throws IOException {
+    Pattern header = Pattern.compile("<30>1 (\\S{10})T(\\S{15})Z m2 etcd 1033 - - (.*)");
+    return Files.readAllLines(FORMATS.resolve("rsyslog-rfc5424-capnslog.log")).stream()
+        .map(header::matcher)
+        .filter(Matcher::matches)
+        .map(line -> line.group(1) + " " + line.group(2) + " W | x: " + line.group(3))
+        .toList();
+  }
+
+  /** Where no field and no prefix says who wrote the lines, the file's name is all there is. */
+  @ParameterizedTest
+  @CsvSource({
+    "azure-log-analytics.csv, m1",
+    "cloudwatch-insights.csv, the-file",
+    "cloudwatch-tail.log, etcd-m1",
+    "docker-json-file.log, the-file",
+    "fluentbit-merged.json, etcd-m1",
+    "journalctl-o-json-message-first.json, m1",
+    "journalctl-o-json-message-last.json, m1",
+    "jq-pretty.json, the-file",
+    "kibana.csv, etcd-m1",
+    "loki-query-api.json, etcd-m1",
+    "powershell-redirect-utf16.log, the-file",
+    "stackdriver-jsonPayload.json, etcd-m1"
+  })
+  void shouldFindWhatThePlainLogHas(String format, String member) throws IOException {
+    Explanation plain = explained(bytes(plain()));
+    Explanation exported = explained(read(format));
+
+    assertThat(events(exported)).isEqualTo(events(plain)).isNotEmpty();
+    assertThat(exported.sources().getFirst().understood()).isEqualTo(12);
+    Culprit culprit = exported.incidents().getFirst().culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo(member);
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(culprit.confidence()).isGreaterThan(Incident.SURE);
+  }
+
+  /** Before etcd 3.4 the journal has the time of each line, and etcd's part only the message. */
+  @ParameterizedTest
+  @CsvSource({
+    "journalctl-o-json-capnslog.json, m1",
+    "journalctl-o-short-full-capnslog.log, m2",
+    "rsyslog-rfc5424-capnslog.log, m2",
+    "var-log-messages-no-pid-capnslog.log, m2"
+  })
+  void shouldFindWhatCapnslogWrote(String format, String member) throws IOException {
+    Explanation exported = explained(read(format));
+
+    assertThat(events(exported)).isEqualTo(events(explained(bytes(capnslog())))).isNotEmpty();
+    Culprit culprit = exported.incidents().getFirst().culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo(member);
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "members-kubectl-prefix.log",
+        "members-logcli-newest-first.log",
+        "members-stern.log"
+      })
+  void shouldGiveEachLineToItsMember(String format) throws IOException {
+    List<String> all = Files.readAllLines(FORMATS.resolve("members-stern.log"));
+    List<byte[]> apart =
+        Stream.of("etcd-m1 ", "etcd-m2 ", "etcd-m3 ")
+            .map(
+                member ->
+                    bytes(
+                        all.stream()
+                            .filter(line -> line.startsWith(member))
+                            .map(line -> line.substring(line.indexOf('{')))
+                            .toList()))
+            .toList();
+    Explanation plain = explained(apart, "etcd-m");
+
+    Explanation exported = explained(read(format));
+
+    assertThat(exported.members())
+        .extracting(MemberCoverage::member)
+        .containsExactlyInAnyOrder("etcd-m1", "etcd-m2", "etcd-m3");
+    assertThat(suspects(exported)).isEqualTo(suspects(plain)).isNotEmpty();
+    assertThat(events(exported)).isEqualTo(events(plain));
+    assertThat(exported.incidents().getFirst().course())
+        .filteredOn(event -> event.type() == EventType.SLOW_FDATASYNC)
+        .extracting(Event::member)
+        .containsExactly("etcd-m3");
+  }
+
+  @Test
+  void shouldReadASavedAnswerOfAPrometheus() throws IOException {
+    Culprit culprit =
+        explained(read("prometheus-query_range.json"))
+            .incidents()
+            .getFirst()
+            .culprit()
+            .orElseThrow();
+
+    assertThat(culprit.member()).isEqualTo("10.0.0.1:2381");
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+  }
+
+  /** How somebody may write a record with these fields. */
+  private enum Layout {
+    LINES((one, other) -> one + "," + other, "{%s}\n"),
+    SPACES((one, other) -> one + " , " + other, "{ %s }\n"),
+    PRETTY((one, other) -> one + ",\n  " + other, "{\n  %s\n}\n"),
+    BEHIND_A_PREFIX((one, other) -> one + "," + other, "2022-08-30T09:19:17Z etcd-m1 {%s}\n");
+
+    private final BinaryOperator<String> join;
+    private final String record;
+
+    Layout(BinaryOperator<String> join, String record) {
+      this.join = join;
+      this.record = record;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Layout.class)
+  void shouldReadFieldsInAnyOrder(Layout layout) throws IOException {
+    Random random = new Random(43);
+    List<String> expected = events(explained(bytes(plain())));
+    for (String format :
+        List.of(
+            "docker-json-file.log",
+            "fluentbit-merged.json",
+            "journalctl-o-json-message-first.json",
+            "plain")) {
+      List<String> records =
+          format.equals("plain") ? plain() : Files.readAllLines(FORMATS.resolve(format));
+      for (int round = 0; round < 5; round++) {
+        StringBuilder all = new StringBuilder();
+        for (String record : records) {
+          List<String> fields = fields(record);
+          Collections.shuffle(fields, random);
+          all.append(layout.record.formatted(fields.stream().reduce(layout.join).orElseThrow()));
+        }
+
+        Explanation explanation = explained(all.toString().getBytes(StandardCharsets.UTF_8));
+
+        assertThat(events(explanation)).as("%s", all).isEqualTo(expected);
+      }
+    }
+  }
+
+  /** The fields of an object, each as it is written. */
+  private static List<String> fields(String record) throws IOException {
+    List<String> fields = new ArrayList<>();
+    try (JsonParser json = new JsonFactory().createParser(record)) {
+      json.nextToken();
+      while (json.nextToken() == JsonToken.FIELD_NAME) {
+        int from = (int) json.currentTokenLocation().getCharOffset();
+        json.nextToken();
+        json.skipChildren();
+        json.finishToken();
+        fields.add(record.substring(from, (int) json.currentLocation().getCharOffset()));
+      }
+    }
+    return fields;
+  }
+
+  /** What programs do with lines that are too long for them. */
+  private enum Wrap {
+    TERMINAL_80(line -> line.replaceAll("(.{80})(?=.)", "$1\n")),
+    TERMINAL_132(line -> line.replaceAll("(.{132})(?=.)", "$1\n")),
+    MAIL(line -> line.replaceAll("(?=.{73})(.{1,72}|\\S+) ", "$1\n")),
+    QUOTED_MAIL(line -> "> " + line.replaceAll("(?=.{71})(.{1,70}|\\S+) ", "$1\n> "));
+
+    private final UnaryOperator<String> wrap;
+
+    Wrap(UnaryOperator<String> wrap) {
+      this.wrap = wrap;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Wrap.class)
+  void shouldPutLinesTogetherThatWereBroken(Wrap wrap) throws IOException {
+    for (List<String> lines : List.of(plain(), capnslog())) {
+      List<String> broken = lines.stream().map(wrap.wrap).toList();
+      assertThat(broken).isNotEqualTo(lines);
+
+      assertThat(events(explained(bytes(broken))))
+          .as("%s", String.join("\n", broken))
+          .isEqualTo(events(explained(bytes(lines))));
+    }
+  }
+
+  /** A ticket with what jq made of a few lines. */
+  @Test
+  void shouldReadPrettyJsonAmidText() throws IOException {
+    String json = Files.readString(FORMATS.resolve("jq-pretty.json"));
+    String ticket =
+        "The API was gone at 11:19.\n\nLog of etcd-m1:\n```json\n" + json + "```\nThanks!\n";
+
+    Explanation explanation = explained(ticket.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(events(explanation)).isEqualTo(events(explained(bytes(plain()))));
+    assertThat(explanation.incidents().getFirst().culprit().orElseThrow().member())
+        .isEqualTo("etcd-m1");
+  }
+}

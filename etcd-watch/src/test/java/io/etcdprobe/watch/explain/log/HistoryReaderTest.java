@@ -1,0 +1,392 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.watch.explain.input.LogName;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real logs, as they are and as people have them. */
+class HistoryReaderTest {
+
+  private static final Path LOGS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history");
+
+  private static final HistoryReader.Given ALL =
+      new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null);
+
+  @TempDir Path directory;
+
+  private static Explanation explained(Path... sources) throws IOException {
+    HistoryReader reader = new HistoryReader(ALL);
+    for (Path source : sources) {
+      reader.read(source);
+    }
+    return reader.explain("test");
+  }
+
+  private static Culprit culprit(Explanation explanation) {
+    assertThat(explanation.incidents()).hasSize(1);
+    return explanation.incidents().getFirst().culprit().orElseThrow();
+  }
+
+  /** An unpacked archive may have a link to what only root may read. */
+  @Test
+  void shouldFollowNoLinkOutOfAFolder() throws Exception {
+    Path folder = Files.createDirectories(directory.resolve("bundle/logs")).getParent();
+    String stall =
+        "{\"level\":\"warn\",\"ts\":\"2026-12-01T03:17:00.1Z\",\"caller\":\"wal/wal.go:805\","
+            + "\"msg\":\"slow fdatasync\",\"took\":\"4.2s\",\"expected-duration\":\"1s\"}\n";
+    Files.writeString(folder.resolve("logs/m1.log"), stall);
+    Files.createSymbolicLink(folder.resolve("current"), Path.of("logs"));
+    Path other = Files.writeString(directory.resolve("m2.log"), stall);
+    Files.createSymbolicLink(folder.resolve("m2.log"), other);
+
+    Explanation explanation = explained(folder);
+
+    assertThat(explanation.sources())
+        .extracting(SourceFacts::name, SourceFacts::lines, SourceFacts::problem)
+        .containsExactlyInAnyOrder(
+            tuple("logs/m1.log", 1L, null),
+            tuple(
+                folder.toString(),
+                0L,
+                "has a link that leads out of it: not followed; give what is there too"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.4.23", "3.5.30"})
+  void shouldNameTheLeaderWhoseDiskStalledInLogsOfEachVersion(String version) throws IOException {
+    Explanation explanation = explained(LOGS.resolve(version));
+
+    Culprit culprit = culprit(explanation);
+    assertThat(culprit.member()).isEqualTo(version.startsWith("3.4") ? "c" : "m3");
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(culprit.confidence()).isGreaterThan(Incident.SURE);
+    assertThat(explanation.members()).hasSize(3);
+  }
+
+  /** Lines of etcd 3.4.23 and 3.5.30. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        """
+        2026-12-21 04:32:35.279079 I | etcdserver/api/v3rpc: sending database snapshot to client 325 MB [325000000 bytes]
+        2026-12-21 04:32:37.279541 I | etcdserver/api/v3rpc: successfully sent database snapshot to client 325 MB [325000000 bytes]
+        2026-12-21 04:32:47.512003 W | wal: sync duration of 9.512384523s, expected less than 1s
+        """,
+        """
+        {"level":"info","ts":"2026-12-21T04:32:35.369900Z","caller":"v3rpc/maintenance.go:135","msg":"sending database snapshot to client","total-bytes":325000000,"size":"325 MB"}
+        {"level":"info","ts":"2026-12-21T04:32:37.372220Z","caller":"v3rpc/maintenance.go:184","msg":"successfully sent database snapshot to client","total-bytes":325000000,"size":"325 MB","took":"2 seconds ago"}
+        {"level":"warn","ts":"2026-12-21T04:32:47.512003Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"9.512384523s","expected-duration":"1s"}
+        """
+      })
+  void shouldNameTheSnapshotAfterWhichTheDiskStalled(String log) throws IOException {
+    Path file = directory.resolve("m1.log");
+    write(file, log.lines().toList());
+
+    assertThat(culprit(explained(file)).cause()).isEqualTo(Cause.MAINTENANCE);
+  }
+
+  /** What puts something before each line, or wraps it. */
+  private enum Wrapping {
+    JOURNALD((member, line) -> "Dec 18 19:32:31 host-" + member + " etcd[812]: " + line),
+    SYSLOG((member, line) -> "2026-12-18T19:32:31.5+00:00 host-" + member + " etcd[812]: " + line),
+    KUBELET((member, line) -> "2026-12-18T19:32:31.863317123Z stderr F " + line),
+    DOCKER(
+        (member, line) ->
+            "{\"log\":\""
+                + line.replace("\\", "\\\\").replace("\"", "\\\"")
+                + "\\n\",\"stream\":\"stderr\",\"time\":\"2026-12-18T19:32:31.863Z\"}"),
+    KUBECTL((member, line) -> "[pod/etcd-" + member + "/etcd] " + line),
+    COMPOSE((member, line) -> "etcd-" + member + "  | " + line),
+    WINDOWS((member, line) -> line + "\r");
+
+    private final BinaryOperator<String> wrap;
+
+    Wrapping(BinaryOperator<String> wrap) {
+      this.wrap = wrap;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Wrapping.class)
+  void shouldFindTheSameBehindWhateverWrapsTheLines(Wrapping wrapping) throws IOException {
+    for (String version : List.of("3.4.23", "3.5.30")) {
+      boolean jsonOnly = wrapping == Wrapping.DOCKER;
+      if (jsonOnly && version.equals("3.4.23")) {
+        continue;
+      }
+      Path folder = Files.createDirectory(directory.resolve(version));
+      for (Path log : logs(version)) {
+        String name = name(log);
+        write(
+            folder.resolve(name + ".log"),
+            Files.readAllLines(log).stream().map(line -> wrapping.wrap.apply(name, line)).toList());
+      }
+
+      Explanation plain = explained(LOGS.resolve(version));
+      Explanation wrapped = explained(folder);
+
+      assertThat(culprit(wrapped).member()).isEqualTo(culprit(plain).member());
+      assertThat(culprit(wrapped).cause()).isEqualTo(Cause.DISK_STALL);
+      assertThat(wrapped.incidents().getFirst().elections())
+          .isEqualTo(plain.incidents().getFirst().elections());
+    }
+  }
+
+  private static List<Path> logs(String version) throws IOException {
+    try (Stream<Path> files = Files.list(LOGS.resolve(version))) {
+      return files.sorted().toList();
+    }
+  }
+
+  private static String name(Path log) {
+    return String.valueOf(log.getFileName()).replace(".log", "");
+  }
+
+  private static void write(Path file, List<String> lines) throws IOException {
+    Files.writeString(file, String.join("\n", lines) + "\n");
+  }
+
+  @Test
+  void shouldTellMembersApartThatWriteIntoOneLog() throws IOException {
+    List<String> all = new ArrayList<>();
+    for (Path log : logs("3.5.30")) {
+      for (String line : Files.readAllLines(log)) {
+        all.add("[pod/etcd-" + name(log) + "/etcd] " + line);
+      }
+    }
+    Collections.shuffle(all, new Random(7));
+    Path one = directory.resolve("all.log");
+    write(one, all);
+
+    Explanation explanation = explained(one);
+
+    assertThat(explanation.members())
+        .extracting(MemberCoverage::member)
+        .containsExactlyInAnyOrder("m1", "m2", "m3");
+    assertThat(culprit(explanation).member()).isEqualTo("m3");
+  }
+
+  @Test
+  void shouldReadPackedAndRotatedLogsAsOne() throws IOException {
+    for (Path log : logs("3.4.23")) {
+      List<String> lines = Files.readAllLines(log);
+      int half = lines.size() / 2;
+      write(directory.resolve(name(log) + ".log"), lines.subList(half, lines.size()));
+      try (GZIPOutputStream out =
+          new GZIPOutputStream(Files.newOutputStream(directory.resolve(name(log) + ".log.1.gz")))) {
+        out.write(
+            (String.join("\n", lines.subList(0, half)) + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    }
+
+    Explanation explanation = explained(directory);
+
+    assertThat(explanation.members()).hasSize(3);
+    assertThat(culprit(explanation).member()).isEqualTo("c");
+  }
+
+  @Test
+  void shouldHeedClocksThatDiffer() throws IOException {
+    HistoryReader reader = new HistoryReader(ALL);
+    for (Path log : logs("3.5.30")) {
+      String text = Files.readString(log);
+      // m1's clock is 400 ms ahead. That alone must not look like a pause of anybody.
+      reader.read(
+          new ByteArrayInputStream(
+              (name(log).equals("m1")
+                      ? text.replaceAll("(\\d\\d:\\d\\d:\\d\\d)\\.\\d", "$1.9")
+                      : text)
+                  .getBytes(StandardCharsets.UTF_8)),
+          log.toString());
+    }
+
+    assertThat(culprit(reader.explain("test")).member()).isEqualTo("m3");
+  }
+
+  @Test
+  void shouldSayThatNothingWasTold() throws IOException {
+    Path other = Files.writeString(directory.resolve("nginx.log"), "GET / 200\nGET /x 404\n");
+    Path result =
+        Files.writeString(
+            directory.resolve("disk.json"), "{\n  \"schema\" : \"etcd-probe/disk/v1\"\n}\n");
+    Path packed = Files.writeString(directory.resolve("m1.log.bz2"), "BZh9");
+
+    Explanation explanation = explained(other, result, packed);
+
+    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.sources())
+        .extracting(SourceFacts::problem)
+        .containsExactly(
+            null,
+            "is a result of etcd-probe, not the past of a cluster",
+            "is packed in a way that is not known; unpack it");
+  }
+
+  @Test
+  void shouldKeepWhatItReadOfALogThatBreaksOff() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      for (int i = 0; i < 20; i++) {
+        out.write(Files.readAllBytes(LOGS.resolve("3.5.30").resolve("m3.log")));
+        out.write('\n');
+      }
+    }
+    byte[] cut = java.util.Arrays.copyOf(packed.toByteArray(), packed.size() * 3 / 4);
+
+    HistoryReader reader = new HistoryReader(ALL);
+    reader.read(new ByteArrayInputStream(cut), "m3.log.gz");
+    Explanation explanation = reader.explain("test");
+
+    assertThat(explanation.sources().getFirst().problem()).startsWith("breaks off");
+    assertThat(explanation.sources().getFirst().understood()).isPositive();
+    assertThat(explanation.incidents()).isNotEmpty();
+  }
+
+  @Test
+  void shouldSurviveBinaryEndlessLinesAndHalfALine() throws IOException {
+    byte[] noise = new byte[3_000_000];
+    new Random(1).nextBytes(noise);
+    byte[] endless = ("x".repeat(3_000_000) + "\n").getBytes(StandardCharsets.US_ASCII);
+    byte[] half =
+        "{\"level\":\"warn\",\"ts\":\"2026-12-18T19:3".getBytes(StandardCharsets.US_ASCII);
+    byte[] log = Files.readAllBytes(LOGS.resolve("3.5.30").resolve("m3.log"));
+    InputStream all =
+        new SequenceInputStream(
+            Collections.enumeration(
+                Stream.of(noise, "\n".getBytes(StandardCharsets.US_ASCII), endless, log, half)
+                    .map(ByteArrayInputStream::new)
+                    .toList()));
+
+    HistoryReader reader = new HistoryReader(ALL);
+    reader.read(all, "all.log");
+
+    assertThat(culprit(reader.explain("test")).cause()).isEqualTo(Cause.DISK_STALL);
+  }
+
+  @Test
+  void shouldBelieveItsOwnEvents() throws IOException {
+    Path events =
+        Files.writeString(
+            directory.resolve("events.jsonl"),
+            """
+            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":"a"}
+            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:40Z","event":"ended","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":"a"}
+            """);
+
+    Culprit culprit = culprit(explained(events));
+
+    assertThat(culprit.member()).isEqualTo("m2");
+    assertThat(culprit.cause()).isEqualTo(Cause.CPU_STARVED);
+  }
+
+  @Test
+  void shouldTellWhoseLogAFileIsByItsName() {
+    Map<String, String> labels =
+        Map.of(
+            "m1.log",
+            "m1.log",
+            "var/m1.log.2.gz",
+            "var/m1.log",
+            "etcd.log-20261201.gz",
+            "etcd.log",
+            "etcd-2026-12-01T06-30-00.000.log",
+            "etcd.log",
+            "etcd-1",
+            "etcd-1",
+            "ns/pods/etcd-master-0/etcd/etcd/logs/current.log",
+            "etcd-master-0",
+            "ns/pods/etcd-master-0/etcd/etcd/logs/previous.log",
+            "etcd-master-0",
+            "kube-system_etcd-cp1_0f1e2d3c-0f1e-0f1e-0f1e-0f1e2d3c4b5a/etcd/1.log",
+            "etcd-cp1",
+            "containers/etcd-cp1_kube-system_etcd-" + "ab".repeat(32) + ".log",
+            "etcd-cp1");
+
+    labels.forEach((file, label) -> assertThat(LogName.of(file).label()).isEqualTo(label));
+    assertThat(LogName.of("m1.log").key()).isNotEqualTo(LogName.of("m2.log").key());
+    assertThat(LogName.of("p/etcd/0.log.20261201-063000.gz")).isEqualTo(LogName.of("p/etcd/1.log"));
+  }
+
+  /**
+   * Prometheus marks with NaN that a scrape failed. Taken for a scrape, it would seem that the
+   * process lived on until then.
+   */
+  @Test
+  void shouldNotTakeTheMarkOfAFailedScrapeForAScrape() throws IOException {
+    StringBuilder dump = new StringBuilder();
+    long begin = 1_797_000_000;
+    for (int scrape = 0; scrape < 8; scrape++) {
+      long time = begin + 15L * scrape;
+      // The leader a ends right after its third scrape, and its next process begins at 62 s.
+      boolean gone = scrape == 3;
+      if (scrape != 4) {
+        String start = Long.toString(scrape < 4 ? begin - 600 : begin + 62);
+        sample(dump, "a", "etcd_server_id{server_id=\"1\",", gone ? "NaN" : "1", time);
+        sample(dump, "a", "process_start_time_seconds{", gone ? "NaN" : start, time);
+        sample(dump, "a", "etcd_server_is_leader{", gone ? "NaN" : scrape < 3 ? "1" : "0", time);
+      }
+      for (String other : List.of("b", "c")) {
+        String id = other.equals("b") ? "2" : "3";
+        sample(dump, other, "etcd_server_id{server_id=\"" + id + "\",", "1", time - 1);
+        sample(dump, other, "process_start_time_seconds{", Long.toString(begin - 600), time - 1);
+        boolean leads = other.equals("b") && scrape >= 3;
+        sample(dump, other, "etcd_server_is_leader{", leads ? "1" : "0", time - 1);
+        sample(
+            dump,
+            other,
+            "etcd_server_leader_changes_seen_total{",
+            scrape < 3 ? "1" : "2",
+            time - 1);
+      }
+    }
+    Path file = Files.writeString(directory.resolve("dump.om"), dump + "# EOF\n");
+
+    Culprit culprit = culprit(explained(file));
+
+    assertThat(culprit.member()).isEqualTo("a:2379");
+    assertThat(culprit.cause()).isEqualTo(Cause.MEMBER_DOWN);
+  }
+
+  private static void sample(
+      StringBuilder dump, String member, String begun, String value, long time) {
+    dump.append(begun)
+        .append("instance=\"")
+        .append(member)
+        .append(":2379\"} ")
+        .append(value)
+        .append(' ')
+        .append(time)
+        .append('\n');
+  }
+}

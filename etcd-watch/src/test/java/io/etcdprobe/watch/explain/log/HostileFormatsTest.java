@@ -1,0 +1,147 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MemberCoverage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exports that were cut, damaged, or never were any. */
+class HostileFormatsTest {
+
+  private static final Path FORMATS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "formats");
+
+  private static final String STALL =
+      "{\"level\":\"warn\",\"ts\":\"2026-12-01T06:30:00.1Z\",\"caller\":\"wal/wal.go:1\","
+          + "\"msg\":\"slow fdatasync\",\"took\":\"3.5s\"}";
+
+  static List<Path> formats() throws IOException {
+    try (Stream<Path> files = Files.list(FORMATS)) {
+      return files.sorted().toList();
+    }
+  }
+
+  /** A file that breaks off tells of fewer members, and of no other ones. */
+  @ParameterizedTest
+  @MethodSource("formats")
+  void shouldReadAFileAsFarAsItGoes(Path format) throws IOException {
+    byte[] whole = Files.readAllBytes(format);
+    List<String> all = names(FormatsTest.explained(whole));
+    Random random = new Random(7);
+    for (int cut = 0; cut < 10; cut++) {
+      int length = random.nextInt(whole.length);
+
+      Explanation explanation = FormatsTest.explained(Arrays.copyOf(whole, length));
+
+      assertThat(all).as("the first %s bytes", length).containsAll(names(explanation));
+    }
+  }
+
+  /**
+   * Who wrote events, as far as anything names them; a file's own name stands for a member where
+   * nothing else does.
+   */
+  private static List<String> names(Explanation explanation) {
+    return explanation.incidents().stream()
+        .map(Incident::course)
+        .flatMap(List::stream)
+        .map(Event::member)
+        .filter(member -> !member.equals("the-file") && !member.equals(MemberCoverage.UNKNOWN))
+        .distinct()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("formats")
+  void shouldSurviveDamagedBytes(Path format) throws IOException {
+    byte[] whole = Files.readAllBytes(format);
+    Random random = new Random(8);
+    for (int round = 0; round < 8; round++) {
+      byte[] damaged = whole.clone();
+      for (int i = 0; i < 20; i++) {
+        damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+      }
+
+      assertThat(FormatsTest.explained(damaged).sources()).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[",
+        "{\"a\":",
+        "[{\"log\":\"",
+        "message\n\"",
+        "{\"message\":[1,",
+        "a,message\n\"\"\"",
+        "{\n",
+        "> {\n"
+      })
+  void shouldSurviveWhatNeverEnds(String begin) {
+    String endless = begin + begin.repeat(300_000) + "x".repeat(3_000_000);
+
+    Explanation explanation = FormatsTest.explained(endless.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(explanation.incidents()).isEmpty();
+  }
+
+  /** What others wrote before is no reason to miss etcd's lines. */
+  @Test
+  void shouldFindALineBehindARecordThatIsTooLong() {
+    String wrapped = "{\"log\":\"" + STALL.replace("\"", "\\\"") + "\"}\n";
+
+    Explanation explanation =
+        FormatsTest.explained(
+            ("{\"log\":\"" + "x".repeat(2_000_000) + "\"}\n" + wrapped)
+                .getBytes(StandardCharsets.UTF_8));
+
+    assertThat(explanation.incidents()).hasSize(1);
+  }
+
+  /** {@code journalctl -o json} does so without {@code --all}. */
+  @Test
+  void shouldSayThatLongLinesWereLeftOut() {
+    String log =
+        "{\"MESSAGE\":null,\"_HOSTNAME\":\"m1\",\"_COMM\":\"etcd\"}\n"
+            + "{\"_HOSTNAME\":\"m1\",\"_COMM\":\"etcd\",\"MESSAGE\":\""
+            + STALL.replace("\"", "\\\"")
+            + "\"}\n";
+
+    Explanation explanation = FormatsTest.explained(log.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(explanation.incidents()).hasSize(1);
+    assertThat(explanation.sources().getFirst().problem())
+        .isEqualTo("lacks 1 long line, which journalctl writes only with --all");
+  }
+
+  /** Journald writes a line with control characters as its bytes, and cuts one at 48 KiB. */
+  @Test
+  void shouldReadLinesThatJournaldWritesAsBytesOrCuts() {
+    StringBuilder bytes = new StringBuilder();
+    STALL.chars().forEach(one -> bytes.append(bytes.isEmpty() ? "" : ",").append(one));
+    String cut = STALL.replace("}", ",\"request\":\"" + "x".repeat(48 << 10)).replace("\"", "\\\"");
+    for (String message : List.of("[" + bytes + "]", "\"" + cut + "\"")) {
+      String log = "{\"_HOSTNAME\":\"m1\",\"MESSAGE\":" + message + ",\"_COMM\":\"etcd\"}\n";
+
+      Explanation explanation = FormatsTest.explained(log.getBytes(StandardCharsets.UTF_8));
+
+      assertThat(explanation.incidents().getFirst().culprit().orElseThrow().member())
+          .isEqualTo("m1");
+    }
+  }
+}

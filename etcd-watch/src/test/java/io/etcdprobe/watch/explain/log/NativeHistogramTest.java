@@ -1,0 +1,70 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.finding.Cause;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Prometheus servers that keep native histograms, or none. */
+class NativeHistogramTest {
+
+  private static final Path METRICS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "native");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"query.json", "tsdb-dump.txt"})
+  void shouldFindTheSlowDiskInNativeHistograms(String file) throws IOException {
+    Explanation explanation = FormatsTest.explained(Files.readAllBytes(METRICS.resolve(file)));
+
+    Culprit culprit = explanation.incidents().getFirst().culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo("127.0.0.1:12379");
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(explanation.sources().getFirst().problem()).isNull();
+  }
+
+  @Test
+  void shouldNotTakeMissingHistogramsForAFastDisk() throws IOException {
+    Explanation explanation =
+        FormatsTest.explained(Files.readAllBytes(METRICS.resolve("query-without-histograms.json")));
+
+    assertThat(explanation.status()).isEqualTo(Status.OPEN);
+    assertThat(explanation.incidents().getFirst().suspects())
+        .extracting(Suspect::cause)
+        .doesNotContain(Cause.CPU_STARVED);
+    assertThat(explanation.sources().getFirst().problem())
+        .startsWith(
+            "lacks etcd_disk_wal_fsync_duration_seconds: whether a disk was slow is unknown");
+  }
+
+  /** Many late heartbeats would be a sign of a missing processor if the disk were known. */
+  @Test
+  void shouldNotCallALateLeaderStarvedIfItsDiskIsUnknown() throws IOException {
+    String metrics = Files.readString(METRICS.resolve("query-without-histograms.json"));
+    int from = metrics.indexOf("heartbeat_send_failures_total\",\"instance\":\"127.0.0.1:12379\"");
+    int to = metrics.indexOf("]]}", from);
+    String series = metrics.substring(from, to);
+    // The election was seen at 1797840717.
+    String failures = series.replaceAll("(17978407(?:1[7-9]|[2-9]\\d)\\.\\d+),\"0\"", "$1,\"90\"");
+    String late = metrics.replace(series, failures);
+    assertThat(late).isNotEqualTo(metrics);
+
+    Explanation explanation = FormatsTest.explained(late.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(explanation.incidents()).isNotEmpty();
+    assertThat(explanation.incidents())
+        .flatExtracting(Incident::suspects)
+        .filteredOn(suspect -> suspect.cause() == Cause.CPU_STARVED)
+        .allSatisfy(suspect -> assertThat(suspect.confidence()).isLessThan(Incident.NAMED));
+  }
+}

@@ -1,0 +1,43 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * What one member of three wrote while something happened to it or to the others: the first five
+ * with etcd 3.7.1, the others with 3.4.23 and 3.5.30.
+ */
+class OneMembersLogTest {
+
+  private static final Path LOGS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "one-log");
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          healthy                | QUIET
+          leader-killed          | EXPLAINED m1: member-down
+          leader-paused          | OPEN nobody, ask m1
+          follower-restarted     | EXPLAINED m3: member-down
+          two-of-three-stopped   | EXPLAINED m1: member-down, no quorum without m1 and m3
+          leader-slow            | OPEN nobody, ask m3
+          leader-cut-off         | EXPLAINED m3: network-partition
+          peer-cut-off           | OPEN nobody, ask m1
+          follower-paused        | OPEN nobody, ask m1, ask m2
+          follower-back          | EXPLAINED nobody, ask m2 m2: higher-term
+          follower-replaced      | EXPLAINED m2 c2b232f5: member-removed
+          member-never-started   | EXPLAINED d30b0b6d: not-started
+          all-restarted          | EXPLAINED m1: stopped m3: member-down
+          disk-slow              | EXPLAINED m3: disk-stall or cpu-starved
+          """)
+  void shouldTellWhoIsMissingAndWhomToAsk(String log, String answer) throws IOException {
+    assertThat(Answer.of(List.of(LOGS.resolve(log + ".log"))).replace('\n', ' ')).isEqualTo(answer);
+  }
+}

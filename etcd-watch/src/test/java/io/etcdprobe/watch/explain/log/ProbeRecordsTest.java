@@ -1,0 +1,82 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.EventText;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+
+/** Records of several watches, and of one that watches several clusters. */
+class ProbeRecordsTest {
+
+  private final HistoryReader reader =
+      new HistoryReader(
+          new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+
+  private void read(String file, String... lines) {
+    String text = String.join("\n", lines) + "\n";
+    reader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), file);
+  }
+
+  private static String report(String time, String cluster, String leader) {
+    return "{\"schema\":\"etcd-probe/watch/v1\",\"time\":\"2026-12-18T%sZ\",\"cluster\":{\"name\":\"%s\",\"leader\":\"%s\"},\"members\":[],\"findings\":[]}"
+        .formatted(time, cluster, leader);
+  }
+
+  private int elections() {
+    Explanation explanation = reader.explain("test");
+    assertThat(explanation.members()).isNotEmpty();
+    return explanation.incidents().stream().mapToInt(Incident::elections).sum();
+  }
+
+  @Test
+  void shouldCountAnElectionOnceThatSeveralWatchesSaw() {
+    for (String file : new String[] {"node1.jsonl", "node2.jsonl", "node3.jsonl"}) {
+      read(
+          file,
+          report("10:00:00", "", "m1"),
+          report("10:30:0" + file.charAt(4), "", "m2"),
+          report("11:00:00", "", "m2"));
+    }
+
+    assertThat(elections()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldNotTakeTheLeadersOfTwoClustersForElections() {
+    read(
+        "fleet.jsonl",
+        report("10:00:00", "blue", "m1"),
+        report("10:00:01", "green", "m2"),
+        report("10:05:00", "blue", "m1"),
+        report("10:05:01", "green", "m2"));
+
+    assertThat(elections()).isZero();
+  }
+
+  @Test
+  void shouldQuoteWhoUsedTheDiskMeanwhile() {
+    String event =
+        """
+        {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:%s","event":"%s","member":"m3",\
+        "cause":"disk-stall","severity":"critical","text":"it hung%s"}\
+        """;
+    read(
+        "events.jsonl",
+        event.formatted("07Z", "began", ""),
+        event.formatted("09Z", "attributed", ". Meanwhile backup (backup.service) wrote 31 MB/s"),
+        event.formatted("12Z", "worse", ""));
+
+    Incident incident = reader.explain("test").incidents().getFirst();
+
+    assertThat(incident.culprit().orElseThrow().evidence())
+        .extracting(EventText::stated)
+        .containsExactly(
+            "etcd-probe warned: disk stalls, 3 times: meanwhile backup (backup.service) wrote 31"
+                + " MB/s");
+  }
+}

@@ -1,0 +1,203 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What must not end as QUIET after a healthy start, and what must blame nobody. */
+class QuietTest {
+
+  private static final Path LOGS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "one-log");
+
+  /** An hour after the healthy log. */
+  private static final long LATER = Instant.parse("2026-12-21T08:20:00Z").getEpochSecond();
+
+  private static String healthy() throws IOException {
+    return Files.readString(LOGS.resolve("healthy.log"));
+  }
+
+  /** The same warning each second. */
+  private static String warnings(String message, int seconds) {
+    return repeated(
+        seconds,
+        second ->
+            ("{\"level\":\"warn\",\"ts\":\"%s\",\"caller\":\"etcdserver/server.go:1\",\"msg\":\"%s\",\"remote-peer-id-from\":\"aaaa7b312462fd7b\",\"error\":\"context"
+                 + " deadline exceeded\"}\n")
+                .formatted(Instant.ofEpochSecond(LATER + second), message));
+  }
+
+  private static String repeated(int times, IntFunction<String> text) {
+    return IntStream.range(0, times).mapToObj(text).collect(Collectors.joining());
+  }
+
+  /** Scrapes of m3, each 15 s. */
+  private static String scrapes(int count, String series, IntFunction<Integer> value) {
+    String labelled =
+        series.contains("{")
+            ? series.replace("{", "{instance=\"m3\",")
+            : series + "{instance=\"m3\"}";
+    return repeated(count, i -> "%s %d %d\n".formatted(labelled, value.apply(i), LATER + 15L * i));
+  }
+
+  private static Explanation explained(long fromNanos, String... files) {
+    HistoryReader reader =
+        new HistoryReader(new HistoryReader.Given(ZoneOffset.UTC, fromNanos, Long.MAX_VALUE, null));
+    for (int i = 0; i < files.length; i++) {
+      reader.read(new ByteArrayInputStream(files[i].getBytes(StandardCharsets.UTF_8)), "file" + i);
+    }
+    return reader.explain("test");
+  }
+
+  private static Status status(String... files) {
+    return explained(Long.MIN_VALUE, files).status();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "serving /health false; no leader",
+        "43c695fb8aef3e99 no leader at term 2; dropping index reading msg",
+        "failed to publish local member to cluster through raft"
+      })
+  void shouldReportAMemberWithoutALeader(String message) throws IOException {
+    assertThat(status(healthy() + warnings(message, 2))).isEqualTo(Status.OPEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"failed to find remote peer in cluster", "ignored streaming request; ID mismatch"})
+  void shouldReportAnUnknownPeerIfItIsRefusedForLong(String message) throws IOException {
+    assertThat(Answer.of(healthy() + warnings(message, 30)))
+        .isEqualTo("OPEN\nnobody, ask aaaa7b31");
+    assertThat(Answer.of(healthy() + warnings(message, 10))).isEqualTo("QUIET");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          k3s[812]: panic: freepages: failed to get all reachable pages            | EXPLAINED m1: data-damaged
+          kubelet[77]: panic: runtime error: index out of range                    | QUIET
+          dockerd[77]: panic: runtime error: index out of range                    | QUIET
+          systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL | EXPLAINED m1: member-down
+          systemd[1]: backup-etcd.service: Main process exited, code=killed, status=9/KILL | QUIET
+          """)
+  void shouldSeeTheEndOfItsProcessInTheJournal(String line, String answer) throws IOException {
+    String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 07:14:52 m1 k3s[812]: {");
+
+    assertThat(Answer.of(journal + "Dec 21 07:20:00 m1 " + line + "\n").replace('\n', ' '))
+        .isEqualTo(answer);
+  }
+
+  @Test
+  void shouldTakeTheZoneOfTheJournalFromEtcdsOwnTimes() throws IOException {
+    String journal = healthy().replaceAll("(?m)^\\{", "Dec 21 15:14:52 m1 etcd[812]: {");
+    String kill =
+        "Dec 21 15:20:00 m1 systemd[1]: etcd.service: Main process exited, code=killed,"
+            + " status=9/KILL\n";
+
+    assertThat(Answer.explained(journal + kill).incidents().getFirst().time().summary().from())
+        .isEqualTo("2026-12-21T07:20:00Z");
+  }
+
+  @Test
+  void shouldGiveANewMemberTimeToStart() {
+    String well =
+        scrapes(20, "etcd_server_has_leader", _ -> 1)
+            + scrapes(20, "etcd_network_active_peers{Remote=\"a\"}", _ -> 1);
+    String failures = "etcd_network_peer_sent_failures_total{To=\"b\"}";
+
+    assertThat(status(well + scrapes(20, failures, i -> Math.clamp(i - 3, 0, 2))))
+        .isEqualTo(Status.QUIET);
+    assertThat(status(well + scrapes(20, failures, i -> Math.max(i - 3, 0))))
+        .isEqualTo(Status.OPEN);
+  }
+
+  @Test
+  void shouldReportAKillInDmesgWithoutTimes() throws IOException {
+    String dmesg = "[812345.678901] Out of memory: Killed process 812 (etcd) total-vm:11803400kB\n";
+
+    assertThat(explained(Long.MIN_VALUE, healthy(), dmesg).blames())
+        .extracting(blame -> blame.cause().key())
+        .containsExactly("out-of-memory");
+    assertThat(explained(LATER * 1_000_000_000L, dmesg).sources().getFirst().problem())
+        .contains("dmesg -T");
+  }
+
+  @Test
+  void shouldConcludeNothingFromOneScrape() {
+    assertThat(status(scrapes(1, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.UNKNOWN);
+    assertThat(status(scrapes(2, "etcd_server_has_leader", _ -> 1))).isEqualTo(Status.QUIET);
+  }
+
+  /** Both of its peers may be down. */
+  @Test
+  void shouldNotBlameTheOnlyScrapedMemberForHavingNoLeader() {
+    assertThat(status(scrapes(8, "etcd_server_has_leader", _ -> 0))).isEqualTo(Status.OPEN);
+  }
+
+  @Test
+  void shouldNotBlameAStartThatOtherSourcesDoNotCover() throws IOException {
+    assertThat(status(healthy(), scrapes(2, "etcd_server_has_leader", _ -> 1)))
+        .isEqualTo(Status.QUIET);
+  }
+
+  @Test
+  void shouldTellAPeerThatIsOutAllTheTimeFromOneThatWasRemoved() {
+    String well =
+        scrapes(8, "etcd_server_has_leader", _ -> 1)
+            + scrapes(8, "etcd_network_active_peers{Remote=\"a\"}", _ -> 1);
+    String inactive = scrapes(8, "etcd_network_active_peers{Remote=\"b\"}", _ -> 0);
+    String failures = "etcd_network_peer_sent_failures_total{To=\"b\"}";
+
+    assertThat(status(well + inactive + scrapes(8, failures, i -> 150 * i))).isEqualTo(Status.OPEN);
+    assertThat(status(well + scrapes(8, failures, i -> 150 * i)))
+        .as("never reached")
+        .isEqualTo(Status.OPEN);
+    String trips = "etcd_network_peer_round_trip_time_seconds_";
+    String probes =
+        scrapes(8, trips + "bucket{To=\"b\",le=\"+Inf\"}", i -> 6 * i)
+            + scrapes(8, trips + "sum{To=\"b\"}", _ -> 0)
+            + scrapes(8, trips + "count{To=\"b\"}", i -> 6 * i);
+    assertThat(status(well + probes)).as("a follower only probes it").isEqualTo(Status.OPEN);
+    assertThat(status(well + inactive + scrapes(8, failures, _ -> 150)))
+        .as("removed")
+        .isEqualTo(Status.QUIET);
+  }
+
+  @Test
+  void shouldNotBlameTheLastMemberIfTheTimeBeginsAfterTheOthersEnded() throws IOException {
+    long from = Instant.parse("2026-12-21T07:16:25Z").getEpochSecond() * 1_000_000_000L;
+
+    assertThat(explained(from, Files.readString(LOGS.resolve("two-of-three-stopped.log"))).blames())
+        .noneMatch(blame -> blame.member().equals("m2"));
+  }
+
+  @Test
+  void shouldTakeAMissingYearFromTheLineOfAClient() {
+    String log =
+        """
+        {"level":"warn","ts":"2020-05-26T06:52:20.826Z","caller":"clientv3/retry_interceptor.go:61","msg":"retrying of unary invoker failed","error":"etcdserver: mvcc: database space exceeded"}
+        May 26 06:52:22 m1 etcd[95994]: alarm NOSPACE raised by peer 8e9e05c52164694d
+        """;
+
+    assertThat(Answer.explained(log).incidents()).hasSize(1);
+  }
+}

@@ -1,0 +1,46 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What people pasted into public reports. Beside the lines stand {@code truth.txt}, with the source
+ * and what was found out there, and {@code answer.txt}.
+ */
+class ReportedIncidentsTest {
+
+  private static final Path REPORTS =
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "reports");
+
+  private static final Set<String> BESIDE = Set.of("truth.txt", "answer.txt");
+
+  static List<String> reports() throws IOException {
+    try (Stream<Path> folders = Files.list(REPORTS)) {
+      return folders.map(folder -> String.valueOf(folder.getFileName())).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("reports")
+  void shouldNameWhatWasFoundOutAndNothingElse(String report) throws IOException {
+    Path folder = REPORTS.resolve(report);
+    List<Path> lines;
+    try (Stream<Path> files = Files.list(folder)) {
+      lines =
+          files
+              .filter(file -> !BESIDE.contains(String.valueOf(file.getFileName())))
+              .sorted()
+              .toList();
+    }
+
+    assertThat(Answer.of(lines)).isEqualTo(Files.readString(folder.resolve("answer.txt")).strip());
+  }
+}

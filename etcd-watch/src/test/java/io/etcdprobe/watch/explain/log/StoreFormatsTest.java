@@ -1,0 +1,330 @@
+package io.etcdprobe.watch.explain.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.etcdprobe.core.explain.Event;
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Lines of three members in turns, as log stores and collectors export them. */
+class StoreFormatsTest {
+
+  /**
+   * A line of a member.
+   *
+   * @param member its pod, or its host
+   */
+  private record Line(String member, String text) {
+
+    String quoted() {
+      return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+    }
+
+    String csv() {
+      return '"' + text.replace("\"", "\"\"") + '"';
+    }
+
+    String time() {
+      int at = text.indexOf("\"ts\":\"") + 6;
+      return text.substring(at, at + 24);
+    }
+
+    /** The record of a store: M is the member, T the time, and L the line. */
+    String in(String record) {
+      return record
+          .replace("<M>", member)
+          .replace("<T>", time())
+          .replace("<L>", quoted())
+          .replace("<C>", csv());
+    }
+  }
+
+  private static List<Line> lines() throws IOException {
+    return new String(FormatsTest.read("members-stern.log"), StandardCharsets.UTF_8)
+        .lines()
+        .map(
+            line ->
+                new Line(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf('{'))))
+        .toList();
+  }
+
+  private static String all(
+      List<Line> lines, String before, String record, String between, String after) {
+    return lines.stream()
+        .map(line -> line.in(record))
+        .collect(Collectors.joining(between, before, after));
+  }
+
+  /** How somebody exports lines. */
+  private enum Store {
+    SPLUNK_JSON(
+        lines ->
+            all(
+                lines,
+                "",
+                "{\"preview\":false,\"offset\":0,\"result\":{\"_raw\":\"<L>\",\"_time\":\"<T>\","
+                    + "\"host\":\"<M>\",\"index\":\"k8s\",\"source\":\"/var/log/x.log\"}}",
+                "\n",
+                "\n")),
+    SPLUNK_CSV(
+        lines ->
+            all(
+                lines,
+                "\"_raw\",\"_time\",host,index,source\n",
+                "<C>,\"<T>\",<M>,k8s,/var/log/x.log",
+                "\n",
+                "\n")),
+    DATADOG_API(
+        lines ->
+            all(
+                lines,
+                "{\"data\":[",
+                "{\"id\":\"AQ\",\"type\":\"log\",\"attributes\":{\"status\":\"warn\",\"service\":"
+                    + "\"etcd\",\"tags\":[\"env:prod\"],\"timestamp\":\"<T>\",\"host\":\"<M>\","
+                    + "\"message\":\"<L>\"}}",
+                ",",
+                "],\"meta\":{\"status\":\"done\"}}")),
+    DATADOG_CSV(lines -> all(lines, "Date,Host,Service,Message\n", "<T>,<M>,etcd,<C>", "\n", "\n")),
+    DATADOG_CSV_WITH_CONTENT(
+        lines -> all(lines, "Date,Host,Service,Content\n", "<T>,<M>,etcd,<C>", "\n", "\n")),
+    OPENSEARCH(
+        lines ->
+            all(
+                lines,
+                "{\"took\":5,\"timed_out\":false,\"hits\":{\"total\":{\"value\":21},\"hits\":[",
+                "{\"_index\":\"logs-1\",\"_id\":\"x\",\"_score\":null,\"_source\":{\"@timestamp\":"
+                    + "\"<T>\",\"kubernetes\":{\"container_name\":\"etcd\",\"pod_name\":\"<M>\"},"
+                    + "\"message\":\"<L>\"},\"sort\":[1661851157672]}",
+                ",",
+                "]}}")),
+    GRAYLOG_CSV(
+        lines ->
+            all(
+                lines,
+                "\"timestamp\",\"source\",\"message\"\n",
+                "\"<T>\",\"<M>\",<C>",
+                "\n",
+                "\n")),
+    VECTOR(
+        lines ->
+            all(
+                lines,
+                "",
+                "{\"file\":\"/var/log/pods/kube-system_<M>_0f/etcd/0.log\",\"kubernetes\":"
+                    + "{\"container_name\":\"etcd\",\"pod_name\":\"<M>\"},\"message\":\"<L>\","
+                    + "\"source_type\":\"kubernetes_logs\",\"timestamp\":\"<T>\"}",
+                "\n",
+                "\n")),
+    /** Its file exporter writes a batch a line, with the lines of several members. */
+    OPEN_TELEMETRY(
+        lines ->
+            IntStream.range(0, (lines.size() + 4) / 5)
+                .mapToObj(
+                    batch ->
+                        all(
+                            lines.subList(5 * batch, Math.min(lines.size(), 5 * batch + 5)),
+                            "{\"resourceLogs\":[",
+                            "{\"resource\":{\"attributes\":[{\"key\":\"k8s.pod.name\",\"value\":"
+                                + "{\"stringValue\":\"<M>\"}}]},\"scopeLogs\":[{\"scope\":{},"
+                                + "\"logRecords\":[{\"timeUnixNano\":\"1661851157672000000\","
+                                + "\"body\":{\"stringValue\":\"<L>\"},\"attributes\":[{\"key\":"
+                                + "\"log.iostream\",\"value\":{\"stringValue\":\"stderr\"}}]}]}]}",
+                            ",",
+                            "]}\n"))
+                .collect(Collectors.joining())),
+    LOGCLI_JSONL(
+        lines ->
+            all(
+                lines,
+                "",
+                "{\"labels\":{\"job\":\"kube-system/etcd\",\"pod\":\"<M>\"},\"line\":\"<L>\","
+                    + "\"timestamp\":\"<T>\"}",
+                "\n",
+                "\n")),
+    GRAFANA_EXPLORE(
+        lines ->
+            all(
+                lines,
+                "[",
+                "{\"line\":\"<L>\",\"timestamp\":\"1661851157672000000\",\"date\":\"<T>\","
+                    + "\"fields\":{\"job\":\"etcd\",\"pod\":\"<M>\"}}",
+                ",",
+                "]")),
+    /** {@code aws logs get-query-results}. */
+    CLOUDWATCH_RESULTS(
+        lines ->
+            all(
+                lines,
+                "{\"results\":[",
+                "[{\"field\":\"@timestamp\",\"value\":\"<T>\"},{\"field\":\"@message\",\"value\":"
+                    + "\"<L>\"},{\"field\":\"@logStream\",\"value\":\"<M>\"}]",
+                ",",
+                "],\"status\":\"Complete\"}")),
+    KUBECTL_PREFIX_TIMESTAMPS(
+        lines ->
+            lines.stream()
+                .map(line -> line.in("[pod/<M>/etcd] <T> ") + line.text + "\n")
+                .collect(Collectors.joining())),
+    CLUSTER_INFO_DUMP(
+        lines ->
+            "{\n    \"kind\": \"NodeList\",\n    \"apiVersion\": \"v1\",\n    \"items\": []\n}\n"
+                + members()
+                    .map(
+                        member ->
+                            lines.stream()
+                                .filter(line -> line.member.equals(member))
+                                .map(line -> line.text + "\n")
+                                .collect(
+                                    Collectors.joining(
+                                        "",
+                                        "==== START logs for container etcd of pod kube-system/"
+                                            + member
+                                            + " ====\n",
+                                        "==== END logs for container etcd of pod kube-system/"
+                                            + member
+                                            + " ====\n")))
+                    .collect(Collectors.joining()));
+
+    private final Function<List<Line>, String> export;
+
+    Store(Function<List<Line>, String> export) {
+      this.export = export;
+    }
+  }
+
+  private static Stream<String> members() {
+    return Stream.of("etcd-m1", "etcd-m2", "etcd-m3");
+  }
+
+  private static List<byte[]> apart(BiFunction<String, List<String>, byte[]> file)
+      throws IOException {
+    List<Line> lines = lines();
+    return members()
+        .map(
+            member ->
+                file.apply(
+                    member,
+                    lines.stream()
+                        .filter(line -> line.member.equals(member))
+                        .map(Line::text)
+                        .toList()))
+        .toList();
+  }
+
+  private static void assertTheSame(Explanation exported) throws IOException {
+    Explanation plain =
+        FormatsTest.explained(apart((member, lines) -> FormatsTest.bytes(lines)), "etcd-m");
+    assertThat(exported.members())
+        .extracting(MemberCoverage::member)
+        .containsExactlyInAnyOrder("etcd-m1", "etcd-m2", "etcd-m3");
+    assertThat(FormatsTest.events(exported)).isEqualTo(FormatsTest.events(plain)).isNotEmpty();
+    assertThat(FormatsTest.suspects(exported)).isEqualTo(FormatsTest.suspects(plain)).isNotEmpty();
+    assertThat(exported.incidents().getFirst().course())
+        .filteredOn(event -> event.type() == EventType.SLOW_FDATASYNC)
+        .extracting(Event::member)
+        .containsExactly("etcd-m3");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Store.class)
+  void shouldGiveEachLineOfAnExportToItsMember(Store store) throws IOException {
+    assertTheSame(
+        FormatsTest.explained(store.export.apply(lines()).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** A file of a tar archive, with its name in the form that POSIX gives long ones. */
+  static byte[] entry(String name, byte[] content) {
+    byte[] entry = new byte[512 + (content.length + 511) / 512 * 512];
+    int slash = name.length() > 100 ? name.indexOf('/', name.length() - 100) : -1;
+    put(entry, 0, name.substring(slash + 1));
+    put(entry, 345, name.substring(0, Math.max(0, slash)));
+    put(entry, 124, String.format(Locale.ROOT, "%011o", content.length));
+    put(entry, 156, "0");
+    put(entry, 257, "ustar");
+    System.arraycopy(content, 0, entry, 512, content.length);
+    return entry;
+  }
+
+  private static void put(byte[] bytes, int at, String text) {
+    byte[] ascii = text.getBytes(StandardCharsets.US_ASCII);
+    System.arraycopy(ascii, 0, bytes, at, ascii.length);
+  }
+
+  private static byte[] packed(byte[] content) throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      out.write(content);
+    }
+    return packed.toByteArray();
+  }
+
+  private static byte[] mustGather() throws IOException {
+    ByteArrayOutputStream tar = new ByteArrayOutputStream();
+    String folder = "must-gather.local.5421342344627712289/quay-io-openshift-release-dev/";
+    tar.write(entry(folder + "version", "4.17\n".getBytes(StandardCharsets.UTF_8)));
+    for (byte[] each :
+        apart(
+            (member, lines) ->
+                entry(
+                    folder
+                        + "namespaces/openshift-etcd/pods/"
+                        + member
+                        + "/etcd/etcd/logs/current.log",
+                    FormatsTest.bytes(lines)))) {
+      tar.write(each);
+    }
+    tar.write(new byte[1024]);
+    return tar.toByteArray();
+  }
+
+  @Test
+  void shouldReadAnArchiveAsTheFolderThatItWasMadeOf() throws IOException {
+    Explanation explanation = FormatsTest.explained(packed(mustGather()));
+
+    assertTheSame(explanation);
+    assertThat(explanation.sources()).hasSize(4);
+    assertThat(explanation.sources().getLast())
+        .isEqualTo(SourceFacts.unread("the-file: 1 other file", null));
+  }
+
+  @Test
+  void shouldSayWhereAnArchiveBreaksOff() throws IOException {
+    byte[] tar = mustGather();
+    Explanation cut = FormatsTest.explained(Arrays.copyOf(tar, tar.length - 3_000));
+
+    assertThat(cut.sources().getLast().problem()).startsWith("breaks off: ");
+    assertThat(cut.members()).isNotEmpty();
+  }
+
+  /** As {@code r.tar.gz} does, which unpacks to an archive with itself. */
+  @Test
+  void shouldEndInAnArchiveOfArchives() throws IOException {
+    byte[] archive = mustGather();
+    for (int i = 0; i < 10; i++) {
+      archive = entry("r" + i + ".tar", archive);
+    }
+
+    Explanation explanation = FormatsTest.explained(archive);
+
+    assertThat(explanation.members()).isEmpty();
+    assertThat(explanation.sources()).hasSize(1);
+  }
+}

@@ -1,0 +1,509 @@
+package io.etcdprobe.watch.explain.metrics;
+
+import static io.etcdprobe.watch.explain.metrics.ScrapedCluster.BEGIN;
+import static io.etcdprobe.watch.explain.metrics.ScrapedCluster.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Explanation.Status;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.explain.log.HistoryReader;
+import io.etcdprobe.watch.explain.metrics.ScrapedCluster.Series;
+import io.etcdprobe.watch.explain.metrics.ScriptedPrometheus.Answer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Servers as distributions and providers set them up, and what {@code explain} makes of them. */
+class PrometheusHistoryTest {
+
+  private static final Map<String, String> NONE = Map.of();
+
+  private static Explanation explained(ScriptedPrometheus server, String selector)
+      throws SourceException, NoSuchAlgorithmException {
+    HistoryReader reader =
+        new HistoryReader(
+            new HistoryReader.Given(
+                ZoneOffset.UTC,
+                (BEGIN - 1) * 1_000_000_000L,
+                (BEGIN + SECONDS) * 1_000_000_000L,
+                null));
+    reader.read(
+        new PrometheusServer(
+            URI.create(server.url()),
+            SSLContext.getDefault(),
+            Map.of(),
+            Duration.ofSeconds(20),
+            Proxy.NO_PROXY),
+        selector);
+    return reader.explain("test");
+  }
+
+  private static Explanation explained(List<Series> series)
+      throws IOException, SourceException, NoSuchAlgorithmException {
+    try (ScriptedPrometheus server = new ScriptedPrometheus(series)) {
+      return explained(server, "");
+    }
+  }
+
+  private static List<Map<String, String>> targets(
+      BiFunction<String, Integer, Map<String, String>> labels) {
+    return IntStream.rangeClosed(1, 3)
+        .mapToObj(number -> labels.apply("10.0.0." + number, number))
+        .toList();
+  }
+
+  private static Map<String, String> with(Map<String, String> labels, String name, String value) {
+    Map<String, String> all = new HashMap<>(labels);
+    all.put(name, value);
+    return all;
+  }
+
+  private static ScrapedCluster kubeadm(Map<String, String> further) {
+    return ScrapedCluster.of(
+        targets(
+            (ip, number) -> {
+              Map<String, String> labels = new HashMap<>(Setup.KUBE_PROMETHEUS.labels(ip, number));
+              labels.putAll(further);
+              return labels;
+            }));
+  }
+
+  private static void assertDiskOf(String member, Explanation explanation) {
+    assertThat(explanation.members()).hasSize(3);
+    assertThat(explanation.incidents()).hasSize(1);
+    Culprit culprit = explanation.incidents().getFirst().culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo(member);
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+  }
+
+  /** The labels of a target, by who sets it up. */
+  private enum Setup {
+    KUBE_PROMETHEUS("etcd-cp1") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of(
+            "job", "kube-etcd",
+            "instance", ip + ":2381",
+            "pod", "etcd-cp" + number,
+            "namespace", "kube-system",
+            "service", "kube-prometheus-stack-kube-etcd",
+            "endpoint", "http-metrics");
+      }
+    },
+    OPENSHIFT("etcd-master-1") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of(
+            "job", "etcd",
+            "instance", ip + ":9979",
+            "pod", "etcd-master-" + number,
+            "namespace", "openshift-etcd",
+            "prometheus", "openshift-monitoring/k8s");
+      }
+    },
+    RANCHER("10.0.0.1:2381") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of(
+            "job", "kube-etcd",
+            "component", "kube-etcd",
+            "instance", ip + ":2381",
+            "pod", "pushprox-kube-etcd-client-x" + number + "k2f",
+            "cluster_id", "local");
+      }
+    },
+    /** Endpoints that are listed by hand, as for Talos and k3s. */
+    LISTED("10.0.0.1:2381") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of("job", "kube-etcd", "instance", ip + ":2381");
+      }
+    },
+    /** An agent on each host, as etcd serves its metrics only there. */
+    AGENTS("cp1") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of("job", "etcd", "instance", "127.0.0.1:2381", "nodename", "cp" + number);
+      }
+    },
+    AGENTS_WITHOUT_NAMES("127.0.0.1:2381 a0e7b1c2") {
+      @Override
+      Map<String, String> labels(String ip, int number) {
+        return Map.of("job", "etcd", "instance", "127.0.0.1:2381", "agent", "x" + number);
+      }
+    };
+
+    private final String leader;
+
+    Setup(String leader) {
+      this.leader = leader;
+    }
+
+    abstract Map<String, String> labels(String ip, int number);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Setup.class)
+  void shouldCallAMemberWhatPeopleCallIt(Setup setup) throws Exception {
+    assertDiskOf(setup.leader, explained(ScrapedCluster.of(targets(setup::labels)).series('a')));
+  }
+
+  @Test
+  void shouldExplainWithAScrapeEachMinute() throws Exception {
+    assertDiskOf("etcd-cp1", explained(kubeadm(NONE).each(60).series('a')));
+  }
+
+  @Test
+  void shouldAskForOneClusterIfAServerHasSeveral() throws Exception {
+    List<Series> both = new ArrayList<>(kubeadm(Map.of("cluster", "prod")).series('a'));
+    both.addAll(kubeadm(Map.of("cluster", "dev")).quiet().series('b'));
+    try (ScriptedPrometheus server = new ScriptedPrometheus(both)) {
+      assertThatThrownBy(() -> explained(server, ""))
+          .isInstanceOf(SourceException.class)
+          .hasMessage(
+              server.url()
+                  + ": has etcd of 2 clusters; choose one: --select 'cluster=\"dev\"' or --select"
+                  + " 'cluster=\"prod\"'");
+      assertDiskOf("etcd-cp1", explained(server, "{cluster=\"prod\"}"));
+      assertThat(explained(server, "cluster=\"dev\"").status()).isEqualTo(Status.QUIET);
+    }
+  }
+
+  /** Cilium, Patroni and others bring an etcd of their own. */
+  @Test
+  void shouldTellClustersApartByTheirMembersIfNoLabelIsNamedAfterThem() throws Exception {
+    List<Series> both = new ArrayList<>(kubeadm(NONE).series('a'));
+    both.addAll(
+        ScrapedCluster.of(
+                targets((ip, number) -> Map.of("job", "patroni", "instance", ip + ":2379")))
+            .quiet()
+            .series('b'));
+
+    assertThatThrownBy(() -> explained(both))
+        .hasMessageContaining("--select 'job=\"kube-etcd\"' or --select 'job=\"patroni\"'");
+  }
+
+  @Test
+  void shouldGiveMatchersThatFitIpv6Addresses() throws Exception {
+    List<Series> both = new ArrayList<>();
+    for (char cluster : new char[] {'a', 'b'}) {
+      both.addAll(
+          ScrapedCluster.of(
+                  Stream.of(1, 2)
+                      .map(number -> Map.of("instance", "[fd00::" + cluster + number + "]:2381"))
+                      .toList())
+              .quiet()
+              .series(cluster));
+    }
+
+    assertThatThrownBy(() -> explained(both))
+        .hasMessageContaining("'instance=~\"\\\\[fd00::a1\\\\]:2381|\\\\[fd00::a2\\\\]:2381\"'");
+  }
+
+  /** Each alone in its cluster, so that no member knows another. */
+  @ParameterizedTest
+  @ValueSource(strings = {"abc", "" + ScrapedCluster.DEFAULTS + ScrapedCluster.DEFAULTS + "c"})
+  void shouldTellClustersOfOneMemberApart(String clusters) throws Exception {
+    List<Series> all =
+        IntStream.range(0, 3)
+            .mapToObj(
+                number ->
+                    ScrapedCluster.of(List.of(Map.of("instance", "edge" + number + ":2381")))
+                        .quiet()
+                        .series(clusters.charAt(number)))
+            .flatMap(List::stream)
+            .toList();
+
+    assertThatThrownBy(() -> explained(all)).hasMessageContaining("has etcd of 3 clusters");
+  }
+
+  /** k3s is one program: its agents have etcd's metrics, too, all zero. */
+  @Test
+  void shouldNotTakeProgramsThatContainEtcdForMembers() throws Exception {
+    List<Series> all = new ArrayList<>(kubeadm(NONE).quiet().series('a'));
+    for (String name :
+        List.of(
+            "etcd_server_has_leader",
+            "etcd_server_is_leader",
+            "etcd_disk_wal_fsync_duration_seconds_count")) {
+      Map<Long, Double> zeros = new HashMap<>();
+      for (long second = 0; second < SECONDS; second += 15) {
+        zeros.put(BEGIN + second, 0.0);
+      }
+      all.add(new Series(name, Map.of("job", "kubelet", "instance", "10.0.0.9:10250"), zeros));
+    }
+
+    Explanation explanation = explained(all);
+
+    assertThat(explanation.status()).isEqualTo(Status.QUIET);
+    assertThat(explanation.members()).hasSize(3);
+  }
+
+  /** Two Prometheus servers scrape the same members, and each of them was away for a time. */
+  @Test
+  void shouldAccuseNobodyIfOneOfTwoScrapersWasAway() throws Exception {
+    for (String dropped : List.of("nothing", "etcd_server_id")) {
+      List<Series> both = new ArrayList<>();
+      both.addAll(
+          kubeadm(Map.of("replica", "0"))
+              .quiet()
+              .without(dropped)
+              .scraped((member, second) -> second < 300 || second > 420)
+              .series('a'));
+      both.addAll(
+          kubeadm(Map.of("replica", "1"))
+              .quiet()
+              .without(dropped)
+              .scraped((member, second) -> second < 800 || second > 840)
+              .series('a'));
+
+      Explanation explanation = explained(both);
+
+      assertThat(explanation.status()).as("without " + dropped).isEqualTo(Status.QUIET);
+      assertThat(explanation.members()).hasSize(3);
+    }
+  }
+
+  @Test
+  void shouldAccuseNobodyOfWhatAStoreThatWasAwayWouldHave() throws Exception {
+    List<Series> gap =
+        kubeadm(NONE)
+            .quiet()
+            .scraped((member, second) -> member != 1 || second < 300 || second > 420)
+            .series('a');
+    try (ScriptedPrometheus whole = new ScriptedPrometheus(gap);
+        ScriptedPrometheus part =
+            new ScriptedPrometheus(gap).saying("\"warnings\":[\"No StoreAPIs matched\"],")) {
+      assertThat(explained(whole, "").incidents().getFirst().course())
+          .anySatisfy(event -> assertThat(event.type()).isEqualTo(EventType.UNANSWERED));
+      Explanation explanation = explained(part, "");
+      assertThat(explanation.incidents()).isEmpty();
+      assertThat(explanation.sources())
+          .extracting(SourceFacts::problem)
+          .containsExactly(
+              "is incomplete, as a server behind it did not answer (No StoreAPIs matched)");
+    }
+  }
+
+  /** A rule that drops all buckets saves much money. Then nothing shows a slow disk. */
+  @Test
+  void shouldNotTakeDroppedBucketsForAFastDisk() throws Exception {
+    Explanation explanation =
+        explained(
+            kubeadm(NONE).series('a').stream()
+                .filter(series -> !series.name().endsWith("_bucket"))
+                .toList());
+
+    assertThat(explanation.status()).isEqualTo(Status.OPEN);
+    assertThat(explanation.sources().getFirst().problem())
+        .isEqualTo(
+            "lacks etcd_disk_wal_fsync_duration_seconds: whether a disk was slow is unknown; see"
+                + " whether a rule drops it (metricRelabelings)");
+  }
+
+  /** Many drop what begins with process_. */
+  @Test
+  void shouldSeeARestartByItsCounters() throws Exception {
+    List<Series> series = new ArrayList<>();
+    for (Series each : kubeadm(NONE).without("process_").series('a')) {
+      boolean restarted =
+          each.name().startsWith("etcd_disk") && each.labels().containsValue("etcd-cp1");
+      Map<Long, Double> samples = new HashMap<>(each.samples());
+      if (restarted) {
+        samples.replaceAll((time, value) -> time < BEGIN + 605 ? value : Math.floor(value / 100));
+      }
+      series.add(new Series(each.name(), each.labels(), samples));
+    }
+
+    assertThat(explained(series).incidents())
+        .flatExtracting(Incident::course)
+        .anySatisfy(
+            event -> {
+              assertThat(event.type()).isEqualTo(EventType.STARTED);
+              assertThat(event.member()).isEqualTo("etcd-cp1");
+            });
+  }
+
+  /**
+   * What Google's servers say to a regular expression for the name, and what to large questions.
+   */
+  @Test
+  void shouldAskInTheWayThatAServerUnderstands() throws Exception {
+    List<Series> series = kubeadm(NONE).series('a');
+    Answer unsupported =
+        new Answer(
+            400,
+            "{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"invalid parameter"
+                + " \\\"query\\\": convert vector selector failed: =~ is an unsupported matchtype"
+                + " for the __name__ label: invalid argument\"}");
+    Answer large =
+        new Answer(
+            422,
+            "{\"status\":\"error\",\"errorType\":\"execution\",\"error\":\"the query exceeded the"
+                + " maximum number of chunks (limit: 9)\"}");
+    Answer late = new Answer(504, "<html><title>504 Gateway Time-out</title></html>");
+    try (ScriptedPrometheus google =
+            new ScriptedPrometheus(
+                series, (query, seconds) -> query.contains("__name__=~") ? unsupported : null);
+        ScriptedPrometheus mimir =
+            new ScriptedPrometheus(series, (query, seconds) -> seconds > 600 ? large : null);
+        ScriptedPrometheus slow =
+            new ScriptedPrometheus(series, (query, seconds) -> seconds > 120 ? late : null)) {
+      for (ScriptedPrometheus server : List.of(google, mimir, slow)) {
+        assertDiskOf("etcd-cp1", explained(server, ""));
+        assertThat(server.requests).containsOnly("GET /api/v1/query");
+      }
+    }
+  }
+
+  @Test
+  void shouldSayHowToWriteMatchers() throws Exception {
+    Answer error = new Answer(400, "{\"error\":\"1:70: parse error: unexpected identifier\"}");
+    try (ScriptedPrometheus server =
+        new ScriptedPrometheus(
+            List.of(), (query, seconds) -> query.contains("=prod") ? error : null)) {
+      assertThatThrownBy(() -> explained(server, "cluster=prod"))
+          .hasMessage(
+              server.url()
+                  + ": 1:70: parse error: unexpected identifier; --select takes matchers such as"
+                  + " cluster=\"prod\"");
+    }
+  }
+
+  @Test
+  void shouldSayWhyThereMayBeNoMetrics() throws Exception {
+    Explanation explanation = explained(List.of());
+
+    assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(explanation.sources().getFirst().problem())
+        .startsWith("has no metrics of etcd of that time.")
+        .contains("--listen-metrics-urls");
+  }
+
+  /** The peers still have the identifier of the member that was there before. */
+  @Test
+  void shouldCallAMemberThatWasReplacedByItsName() throws Exception {
+    List<Series> all = new ArrayList<>();
+    for (Series each : kubeadm(NONE).quiet().series('a')) {
+      boolean third = each.labels().containsValue("etcd-cp3");
+      if (third && each.name().equals("etcd_server_id")) {
+        all.add(between(each, 0, 300));
+        all.add(
+            between(
+                new Series(each.name(), with(each.labels(), "server_id", "b1"), each.samples()),
+                600,
+                SECONDS));
+      } else if (third) {
+        all.add(between(each, 0, 300));
+        all.add(between(each, 600, SECONDS));
+      } else if (each.labels().getOrDefault("To", "").startsWith("a2")) {
+        Map<Long, Double> failures = new HashMap<>(each.samples());
+        failures.replaceAll((time, value) -> Math.clamp(time - BEGIN - 300.0, 0, 200));
+        all.add(new Series(each.name(), each.labels(), failures));
+      } else {
+        all.add(each);
+      }
+    }
+
+    Incident incident = explained(all).incidents().getFirst();
+
+    assertThat(incident.course())
+        .filteredOn(event -> event.type() == EventType.UNREACHABLE)
+        .isNotEmpty()
+        .allSatisfy(event -> assertThat(event.about()).isEqualTo("etcd-cp3"));
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("etcd-cp3");
+  }
+
+  private static Series between(Series series, int from, int to) {
+    Map<Long, Double> samples = new HashMap<>(series.samples());
+    samples.keySet().removeIf(time -> time < BEGIN + from || time >= BEGIN + to);
+    return new Series(series.name(), series.labels(), samples);
+  }
+
+  /** {@code curl http://victoria:8428/api/v1/export -d 'match[]={job="kube-etcd"}'}. */
+  private static InputStream export(Predicate<String> name) {
+    StringBuilder export = new StringBuilder();
+    for (Series each : kubeadm(NONE).without("process_").series('a')) {
+      if (!name.test(each.name())) {
+        continue;
+      }
+      String labels =
+          each.labels().entrySet().stream()
+              .map(label -> ",\"" + label.getKey() + "\":\"" + label.getValue() + '"')
+              .collect(Collectors.joining());
+      export.append(
+          "{\"metric\":{\"__name__\":\"%s\"%s},\"values\":%s,\"timestamps\":%s}\n"
+              .formatted(
+                  each.name(),
+                  labels,
+                  each.samples().values(),
+                  each.samples().keySet().stream().map(time -> time * 1000).toList()));
+    }
+    return new ByteArrayInputStream(export.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void shouldReadExportsOfVictoriaMetricsInOneFileOrInSeveral() {
+    HistoryReader.Given all =
+        new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null);
+    HistoryReader one = new HistoryReader(all);
+    one.read(export(name -> true), "export");
+    assertDiskOf("etcd-cp1", one.explain("test"));
+
+    HistoryReader several = new HistoryReader(all);
+    several.read(export(name -> name.startsWith("etcd_disk")), "disk");
+    several.read(export(name -> name.startsWith("etcd_server_is")), "leader");
+    several.read(export(name -> name.startsWith("etcd_server_leader")), "changes");
+    assertDiskOf("etcd-cp1", several.explain("test"));
+  }
+
+  /** A rotation of names: each pod was made anew, and so has another label from then on. */
+  @Test
+  void shouldTakeAMemberWithNewLabelsForTheSame() throws Exception {
+    ScrapedCluster before = kubeadm(NONE).quiet();
+    ScrapedCluster after =
+        ScrapedCluster.of(
+                before.labels().stream().map(labels -> with(labels, "service", "renamed")).toList())
+            .quiet();
+    List<Series> all =
+        Stream.concat(
+                before.scraped((member, second) -> second < 600).series('a').stream(),
+                after.scraped((member, second) -> second >= 600).series('a').stream())
+            .toList();
+
+    Explanation explanation = explained(all);
+
+    assertThat(explanation.members())
+        .extracting(MemberCoverage::member)
+        .containsExactlyInAnyOrder("etcd-cp1", "etcd-cp2", "etcd-cp3");
+    assertThat(explanation.status()).isEqualTo(Status.QUIET);
+  }
+}

@@ -1,0 +1,269 @@
+package io.etcdprobe.watch.explain.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.etcdprobe.watch.client.http.Keys;
+import io.etcdprobe.watch.client.parse.MetricsDump;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Addresses, and answers without samples. */
+class PrometheusServerTest {
+
+  private static PrometheusServer server(String url, Map<String, String> headers)
+      throws NoSuchAlgorithmException {
+    return new PrometheusServer(
+        URI.create(url), SSLContext.getDefault(), headers, Duration.ofSeconds(20), Proxy.NO_PROXY);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://p:9090, http://p:9090/api/v1/query",
+    "http://p:9090/, http://p:9090/api/v1/query",
+    "http://p:9090/graph?g0.expr=up&g0.tab=1, http://p:9090/api/v1/query",
+    "http://p:9090/query?g0.expr=up#x, http://p:9090/api/v1/query",
+    "https://t/api/v1, https://t/api/v1/query",
+    "https://t/api/v1/query_range?query=up, https://t/api/v1/query",
+    "https://m/prometheus/, https://m/prometheus/api/v1/query",
+    "http://v:8481/select/0/prometheus, http://v:8481/select/0/prometheus/api/v1/query",
+    "http://v:8428/vmui/#/?g0.expr=up, http://v:8428/api/v1/query",
+    "https://t/?dedup=false, https://t/api/v1/query?dedup=false"
+  })
+  void shouldFindTheApiFromWhateverAddressPeopleCopy(String url, String address) throws Exception {
+    assertThat(server(url, Map.of()).address()).isEqualTo(address);
+  }
+
+  /** Gives every request the same answer. */
+  private static HttpServer answering(
+      int status, Map<String, String> headers, String body, Map<String, String> asked)
+      throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            asked.put("method", exchange.getRequestMethod());
+            exchange.getRequestHeaders().forEach((name, all) -> asked.put(name, all.getFirst()));
+            headers.forEach(exchange.getResponseHeaders()::add);
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+            if (bytes.length > 0) {
+              exchange.getResponseBody().write(bytes);
+            }
+          }
+        });
+    server.start();
+    return server;
+  }
+
+  private static void ask(HttpServer server, Map<String, String> headers, String expression)
+      throws SourceException, NoSuchAlgorithmException {
+    server("http://127.0.0.1:" + server.getAddress().getPort(), headers)
+        .query(expression, 1_797_000_000_000_000_000L, new MetricsDump(Set.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        // Mimir without a tenant
+        "401||no org id|answers 401 (no org id); name the tenant with --header 'X-Scope-OrgID:"
+            + " NAME'",
+        // Amazon's
+        "403||{\"message\":\"Missing Authentication Token\"}|Amazon's servers want signed requests",
+        // Google's
+        "403||{\"error\":{\"code\":403,\"message\":\"Permission denied\",\"status\":\"X\"}}|answers"
+            + " 403 (Permission denied); give --token-file",
+        "401||<html><title>401 Authorization Required</title>|(401 Authorization Required); give"
+            + " --token-file, or --user",
+        "302|https://sso.example/auth?state=secret||redirects to https://sso.example/auth; if that"
+            + " is a login",
+        "301|https://p.example/prom/api/v1/query?query=x||redirects to https://p.example/prom; give"
+            + " that URL",
+        "308|/prom/api/v1/query||/prom; give that URL",
+        "200||<!DOCTYPE html><html><head><title>Sign in</title>|answers with a web page (Sign in);"
+            + " if that is a login",
+        "404||404 page not found|(404 page not found), not as a Prometheus does; give the URL"
+            + " before /api/v1",
+        "400||{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"parse error: unexpected"
+            + " end\"}|parse error: unexpected end",
+        "422||{\"status\":\"error\",\"error\":\"error when exporting data for"
+            + " query={__name__=~'etcd_b.+'}[1800s]: cannot select more than"
+            + " -search.maxSamplesPerQuery=1 samples\"}|cannot select more than"
+            + " -search.maxSamplesPerQuery=1 samples); try again, with a shorter time",
+        "503|||answers 503; try again",
+        "200||{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[{\"metric\"|the"
+            + " answer breaks off",
+        "200||{}|answers 200, not as a Prometheus does"
+      })
+  void shouldSayWhatIsWrongAndWhatToDo(int status, String location, String body, String reason)
+      throws Exception {
+    Map<String, String> headers = location == null ? Map.of() : Map.of("Location", location);
+    HttpServer server = answering(status, headers, body == null ? "" : body, new HashMap<>());
+    try {
+      assertThatThrownBy(() -> ask(server, Map.of(), "up"))
+          .isInstanceOf(SourceException.class)
+          .hasMessageStartingWith("http://127.0.0.1:" + server.getAddress().getPort() + ": ")
+          .hasMessageContaining(reason)
+          .hasMessageNotContainingAny("\n", "<", "secret", "etcd_b");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void shouldSendHeadersAndUsePostForLongQuestionsOnly() throws Exception {
+    Map<String, String> asked = new HashMap<>();
+    HttpServer server =
+        answering(200, Map.of(), "{\"data\":{\"resultType\":\"matrix\",\"result\":[]}}", asked);
+    try {
+      ask(server, Map.of("X-Scope-OrgID", "prod", "Authorization", "Bearer x"), "up");
+      assertThat(asked)
+          .containsEntry("method", "GET")
+          .containsEntry("X-scope-orgid", "prod")
+          .containsEntry("Authorization", "Bearer x");
+      ask(server, Map.of(), "up{instance=~\"" + "x".repeat(5_000) + "\"}");
+      assertThat(asked).containsEntry("method", "POST");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  /** OpenShift signs its routes with a CA of its own. */
+  @Test
+  void shouldTrustTheGivenCaAndAskForItOtherwise(@TempDir Path directory) throws Exception {
+    Keys keys = Keys.make(directory, "server", "ip:127.0.0.1");
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(keys.trusting(keys)));
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            byte[] body = "{\"data\":{\"result\":[]}}".getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+          }
+        });
+    server.start();
+    try {
+      String url = "https://127.0.0.1:" + server.getAddress().getPort();
+      PrometheusServer trusting =
+          new PrometheusServer(
+              URI.create(url),
+              Keys.withoutKeys(keys),
+              Map.of(),
+              Duration.ofSeconds(20),
+              Proxy.NO_PROXY);
+      MetricsDump dump = new MetricsDump(Set.of());
+      assertThat(trusting.query("up", 1_000_000_000L, dump).answered()).isTrue();
+      assertThatThrownBy(() -> server(url, Map.of()).query("up", 1_000_000_000L, dump))
+          .hasMessage(
+              url
+                  + ": the server's certificate is not signed by a CA that the probe trusts: give"
+                  + " it the CA's certificate (--cacert)");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void shouldSayThatThereIsNoServer() throws Exception {
+    assertThatThrownBy(
+            () ->
+                server("http://127.0.0.1:1", Map.of())
+                    .query("up", 1_000_000_000L, new MetricsDump(Set.of())))
+        .hasMessage("http://127.0.0.1:1: nothing listens there, or a firewall is between");
+  }
+
+  @Test
+  void shouldNameNoParametersInErrors() throws Exception {
+    assertThatThrownBy(() -> ask("http://127.0.0.1:1/?apikey=secret", Proxy.NO_PROXY))
+        .hasMessage("http://127.0.0.1:1/: nothing listens there, or a firewall is between");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.1, 'nothing listens at the proxy 127.0.0.1:1, or a firewall is between'",
+    "proxy.invalid, the proxy proxy.invalid:1 has no address"
+  })
+  void shouldSayThatItIsTheProxyThatDoesNotAnswer(String host, String reason) {
+    Proxy proxy = new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(host, 1));
+
+    assertThatThrownBy(() -> ask("http://p.example", proxy))
+        .hasMessage("http://p.example: " + reason);
+  }
+
+  private static void ask(String url, Proxy proxy)
+      throws SourceException, NoSuchAlgorithmException {
+    new PrometheusServer(
+            URI.create(url), SSLContext.getDefault(), Map.of(), Duration.ofSeconds(20), proxy)
+        .query("up", 1_000_000_000L, new MetricsDump(Set.of()));
+  }
+
+  /** As kubectl does through {@code ssh -D 1080}. */
+  @Test
+  void shouldUseASocksProxy() {
+    Map<String, String> environment = Map.of("HTTPS_PROXY", "socks5://127.0.0.1");
+
+    assertThat(ProxyVariables.of(URI.create("https://p.example"), environment::get))
+        .isEqualTo(
+            new Proxy(Proxy.Type.SOCKS, InetSocketAddress.createUnresolved("127.0.0.1", 1080)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "https://p.example|https_proxy|http://proxy:3128||proxy:3128",
+        "https://p.example|HTTPS_PROXY|proxy:3128||proxy:3128",
+        "http://p.example|HTTPS_PROXY|http://proxy:3128||",
+        "http://p.example|http_proxy|http://[fd00::1]:3128/||fd00::1:3128",
+        "https://p.example|HTTPS_PROXY|proxy:3128|other, .example|",
+        "https://p.example|HTTPS_PROXY|proxy:3128|xample|proxy:3128",
+        "https://p.example|HTTPS_PROXY|proxy:3128|P.example:443|",
+        "https://p.example|HTTPS_PROXY|proxy:3128|*|",
+        "https://10.1.2.3|HTTPS_PROXY|proxy:3128|10.0.0.0/8|",
+        "https://11.1.2.3|HTTPS_PROXY|proxy:3128|10.0.0.0/8,fd00::/8,10.0.0.0/99,x/8|proxy:3128",
+        "https://[fd00::5]|HTTPS_PROXY|proxy:3128|fd00::/8|",
+        "https://localhost:9090|HTTPS_PROXY|proxy:3128||",
+        "https://p.example|HTTPS_PROXY|http://a b||"
+      })
+  void shouldUseTheProxyOfTheEnvironment(
+      String url, String variable, String value, String except, String proxy) {
+    Map<String, String> environment = new HashMap<>(Map.of(variable, value));
+    if (except != null) {
+      environment.put("NO_PROXY", except);
+    }
+
+    Proxy found = ProxyVariables.of(URI.create(url), environment::get);
+
+    String address =
+        found.address() instanceof InetSocketAddress socket
+            ? socket.getHostString() + ":" + socket.getPort()
+            : null;
+    assertThat(address).isEqualTo(proxy);
+  }
+}

@@ -1,0 +1,132 @@
+package io.etcdprobe.watch.explain.metrics;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.etcdprobe.watch.explain.metrics.ScrapedCluster.Series;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Answers range selectors as a Prometheus does, or refuses them as others do. */
+final class ScriptedPrometheus implements AutoCloseable {
+
+  private static final Pattern QUERY = Pattern.compile("(\\w*)\\{(.*)}\\[(\\d+)s]");
+  private static final Pattern MATCHER =
+      Pattern.compile("(\\w+)(=~|=)\"((?:[^\"\\\\]|\\\\.)*)\",?");
+
+  /** An answer that is not the usual one. */
+  record Answer(int status, String body) {}
+
+  /** Says how a server answers a question; null for the usual answer. */
+  interface Habit {
+    Answer to(String query, int seconds);
+  }
+
+  private final HttpServer server;
+  private final List<Series> series;
+  private final Habit habit;
+  final List<String> requests = new CopyOnWriteArrayList<>();
+  private String extra = "";
+
+  ScriptedPrometheus(List<Series> series, Habit habit) throws IOException {
+    this.series = series;
+    this.habit = habit;
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  ScriptedPrometheus(List<Series> series) throws IOException {
+    this(series, (query, seconds) -> null);
+  }
+
+  /** Further fields of each answer, such as {@code "warnings":["x"],}. */
+  ScriptedPrometheus saying(String fields) {
+    extra = fields;
+    return this;
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String question =
+          exchange.getRequestMethod().equals("GET")
+              ? exchange.getRequestURI().getRawQuery()
+              : new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath());
+      Map<String, String> parameters = new HashMap<>();
+      for (String each : question.split("&", -1)) {
+        String[] parts = each.split("=", 2);
+        parameters.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+      }
+      Answer answer = answer(parameters.get("query"), Double.parseDouble(parameters.get("time")));
+      byte[] body = answer.body.getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(answer.status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  private Answer answer(String query, double end) {
+    Matcher parts = QUERY.matcher(query);
+    if (!parts.matches()) {
+      return new Answer(400, "{\"status\":\"error\",\"error\":\"parse error: " + query + "\"}");
+    }
+    int seconds = Integer.parseInt(parts.group(3));
+    Answer special = habit.to(query, seconds);
+    if (special != null) {
+      return special;
+    }
+    List<String> found = new ArrayList<>();
+    for (Series each : series) {
+      String samples =
+          each.samples().entrySet().stream()
+              .filter(sample -> sample.getKey() > end - seconds && sample.getKey() <= end)
+              .map(sample -> "[" + sample.getKey() + ",\"" + sample.getValue() + "\"]")
+              .collect(Collectors.joining(","));
+      if (!samples.isEmpty() && matches(each, parts.group(1), parts.group(2))) {
+        String labels =
+            each.labels().entrySet().stream()
+                .map(label -> ",\"" + label.getKey() + "\":\"" + label.getValue() + "\"")
+                .collect(Collectors.joining());
+        found.add(
+            "{\"metric\":{\"__name__\":\"%s\"%s},\"values\":[%s]}"
+                .formatted(each.name(), labels, samples));
+      }
+    }
+    return new Answer(
+        200,
+        "{\"status\":\"success\",%s\"data\":{\"resultType\":\"matrix\",\"result\":[%s]}}"
+            .formatted(extra, String.join(",", found)));
+  }
+
+  private static boolean matches(Series series, String name, String matchers) {
+    boolean matches = name.isEmpty() || name.equals(series.name());
+    Matcher each = MATCHER.matcher(matchers);
+    while (each.find()) {
+      String label = each.group(1);
+      String value =
+          label.equals("__name__") ? series.name() : series.labels().getOrDefault(label, "");
+      String wanted = each.group(3).replace("\\\\", "\\");
+      matches &= each.group(2).equals("=") ? value.equals(wanted) : value.matches(wanted);
+    }
+    return matches;
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,168 @@
+package io.etcdprobe.watch.live.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.KeyCounter;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.watch.live.timer.ScriptedClock;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class KeysOnDemandTest {
+
+  private static final URI MEMBER = URI.create("http://10.0.0.1:2379");
+  private static final long SECOND = 1_000_000_000L;
+
+  private final ScriptedClock clock = new ScriptedClock();
+  private final List<URI> asked = new ArrayList<>();
+  private String written = "/registry/configmaps/kube-system/auth";
+  private boolean refuses;
+  private boolean hangs;
+
+  private final KeysOnDemand keys = new KeysOnDemand(clock, this::watch, true);
+
+  private ReadResult<KeyActivity> watch(URI endpoint, long nanos) throws InterruptedException {
+    asked.add(endpoint);
+    long start = clock.nanoTime();
+    if (refuses) {
+      return ReadResult.failed(start, start, new ReadError(ReadError.Kind.FORBIDDEN, "no"));
+    }
+    clock.sleep(hangs ? 1000 * SECOND : nanos);
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 10 && !written.isEmpty(); i++) {
+      counter.put(written.getBytes(StandardCharsets.UTF_8), 300_000);
+    }
+    return ReadResult.answered(start, clock.nanoTime(), counter.over(nanos));
+  }
+
+  private static Finding finding(Cause cause, String text, String figure) {
+    return new Finding(
+        "m1",
+        cause,
+        Severity.WARNING,
+        Instant.EPOCH,
+        text,
+        List.of(new Evidence(figure, 1, "metric")),
+        "advice");
+  }
+
+  private static final Finding QUOTA = finding(Cause.QUOTA, "it grows", "db_bytes");
+  private static final Finding NO_SPACE = finding(Cause.ALARM, "the alarm NOSPACE is raised", "a");
+
+  private Instant now() {
+    return clock.instant();
+  }
+
+  private List<String> texts(Finding... findings) {
+    return keys.addTo(List.of(findings), now()).stream().map(Finding::text).toList();
+  }
+
+  @Test
+  void shouldNameTheKeyBeforeTheFindingBegins() {
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(3 * SECOND);
+
+    String named =
+        "; most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100 % of all written"
+            + " bytes";
+    assertThat(texts(QUOTA, NO_SPACE))
+        .containsExactly("it grows" + named, "the alarm NOSPACE is raised" + named);
+    assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().evidence())
+        .extracting(Evidence::key)
+        .containsExactly(
+            "db_bytes", "most_written_puts_per_second", "most_written_bytes_per_second");
+  }
+
+  @Test
+  void shouldLetANewFindingWaitForTheKeysUnlessItIsCritical() {
+    Finding fresh =
+        new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), "");
+    Finding critical =
+        new Finding("m2", Cause.QUOTA, Severity.CRITICAL, now(), "full", List.of(), "");
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(SECOND);
+
+    assertThat(texts(fresh, critical, QUOTA)).containsExactly("full", "it grows");
+
+    clock.run(2 * SECOND);
+    assertThat(texts(fresh).getFirst()).startsWith("it grows; most written: ");
+  }
+
+  @Test
+  void shouldLetAFindingBeginIfTheWatchHangs() {
+    hangs = true;
+    Finding fresh =
+        new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), "");
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(5 * SECOND);
+    assertThat(texts(fresh)).isEmpty();
+
+    clock.run(2 * SECOND);
+    assertThat(texts(fresh)).containsExactly("it grows");
+  }
+
+  @Test
+  void shouldNameNoKeysInOtherFindings() {
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(3 * SECOND);
+
+    Finding[] others = {
+      finding(Cause.ALARM, "the alarm CORRUPT is raised", "alarms"),
+      finding(Cause.OVERLOAD, "95 % of its file descriptors are used", "descriptors_used_ratio"),
+      finding(Cause.DISK_SLOW, "slow", "seconds")
+    };
+    assertThat(keys.addTo(List.of(others), now())).containsExactly(others);
+  }
+
+  @Test
+  void shouldWatchOnlyOnDemandAndAtMostEachFiveMinutes() {
+    for (int second = 0; second < 100; second++) {
+      keys.look(Set.of(Cause.DISK_SLOW), MEMBER);
+      clock.run(SECOND);
+    }
+    assertThat(asked).isEmpty();
+
+    for (int second = 0; second < 1000; second++) {
+      keys.look(Set.of(Cause.DISK_SLOW, Cause.OVERLOAD), MEMBER);
+      clock.run(SECOND);
+    }
+    assertThat(asked).containsExactly(MEMBER, MEMBER, MEMBER, MEMBER);
+  }
+
+  @Test
+  void shouldRememberWhatWasWrittenBeforeTheQuotaWasReached() {
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(TimeUnit.MINUTES.toNanos(6));
+    written = "";
+    keys.look(Set.of(Cause.ALARM), MEMBER);
+    clock.run(3 * SECOND);
+
+    assertThat(texts(NO_SPACE).getFirst()).contains("most written: configmaps/");
+
+    clock.run(TimeUnit.MINUTES.toNanos(6));
+    assertThat(texts(NO_SPACE)).containsExactly("the alarm NOSPACE is raised");
+  }
+
+  @Test
+  void shouldSayThatItMayNotLook() {
+    refuses = true;
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(SECOND);
+
+    assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().advice())
+        .isEqualTo(
+            "advice; to see which keys are written most, let the probe's user read all keys");
+  }
+}

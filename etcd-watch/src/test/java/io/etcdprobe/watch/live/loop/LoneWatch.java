@@ -1,0 +1,29 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.watch.live.timer.ScriptedClock;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** A watch of one cluster by a clock that the test moves, as the command starts it. */
+public final class LoneWatch {
+
+  private LoneWatch() {}
+
+  /**
+   * Starts it.
+   *
+   * @param sources the member at an endpoint
+   */
+  public static Watch start(
+      ScriptedClock clock, List<URI> endpoints, Function<URI, MemberSource> sources) {
+    Duration second = Duration.ofSeconds(1);
+    return Watch.start(
+        clock,
+        new WatchOptions(
+            endpoints, second, new Canary("key", false), true, null, second, true, null),
+        sources,
+        null);
+  }
+}

@@ -1,0 +1,309 @@
+package io.etcdprobe.watch.live.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.FlagsReading;
+import io.etcdprobe.core.watch.member.HealthReading;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.watch.live.polling.PollingPolicy;
+import io.etcdprobe.watch.live.polling.QuietPeriod;
+import io.etcdprobe.watch.live.polling.SharedLimits;
+import io.etcdprobe.watch.live.polling.SourceInterval;
+import io.etcdprobe.watch.live.timer.ScriptedClock;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(ScriptedClock.TEST_SECONDS)
+class MemberSamplerTest {
+
+  private static final long MINUTE = 60_000_000_000L;
+
+  private static final SourceInterval OFTEN = SourceInterval.always(20_000_000);
+
+  private static final Canary READ_ONLY = new Canary("key", false);
+
+  private final ScriptedClock clock = new ScriptedClock();
+
+  /** A member that counts the questions it gets. */
+  private final class Counting implements UninspectedSource {
+
+    private final AtomicInteger raft = new AtomicInteger();
+    private final AtomicInteger status = new AtomicInteger();
+    private final AtomicInteger alone = new AtomicInteger();
+    private final AtomicInteger quorum = new AtomicInteger();
+    private volatile boolean quorumAnswers = true;
+    private volatile boolean raftServed = true;
+    private volatile boolean aloneAnswers = true;
+    private volatile Duration quorumTakes = Duration.ofMillis(24);
+    private volatile @Nullable ElectionTiming timing;
+    private volatile boolean raftAnswers = true;
+    private volatile boolean statusAnswers = true;
+
+    private <T> ReadResult<T> outcome(boolean answers, T answer) {
+      long now = clock.nanoTime();
+      return answers
+          ? ReadResult.answered(now, now, answer)
+          : ReadResult.failed(now, now, new ReadError(ReadError.Kind.REFUSED, "refused"));
+    }
+
+    @Override
+    public ReadResult<RaftReading> raft() {
+      raft.incrementAndGet();
+      if (!raftServed) {
+        long now = clock.nanoTime();
+        return ReadResult.failed(now, now, new ReadError(ReadError.Kind.FORBIDDEN, "not here"));
+      }
+      return outcome(
+          raftAnswers, new RaftReading("8", 1, 1, 1, "8", "StateLeader", Map.of(), timing, false));
+    }
+
+    @Override
+    public ReadResult<StatusReading> status() {
+      status.incrementAndGet();
+      return outcome(
+          statusAnswers,
+          new StatusReading(
+              "c", "8", "8", 1, 1, 1, 1, 1, false, "3.4.23", List.of(), "", null, ""));
+    }
+
+    @Override
+    public ReadResult<MetricsReading> metrics() {
+      return outcome(true, new MetricsReading(Map.of(), Map.of(), Map.of(), Map.of(), null));
+    }
+
+    @Override
+    public ReadResult<HealthReading> health() {
+      return outcome(true, new HealthReading(true, ""));
+    }
+
+    @Override
+    public ReadResult<List<Alarm>> alarms() {
+      return outcome(true, List.of());
+    }
+
+    @Override
+    public ReadResult<List<MemberInfo>> members() {
+      return outcome(true, List.of());
+    }
+
+    @Override
+    public ReadResult<Long> emptyWrite(String key) {
+      return outcome(true, 1L);
+    }
+
+    @Override
+    public ReadResult<Long> linearizableRead(String key) {
+      quorum.incrementAndGet();
+      if (!quorumAnswers) {
+        return outcome(false, 0L);
+      }
+      long now = clock.nanoTime();
+      return ReadResult.answered(now - quorumTakes.toNanos(), now, 1L);
+    }
+
+    @Override
+    public ReadResult<Long> serializableRead(String key) {
+      alone.incrementAndGet();
+      return outcome(aloneAnswers, 1L);
+    }
+
+    @Override
+    public @Nullable FlagsReading start() {
+      return null;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /**
+   * Returns how many times the raft state is asked for while the status is asked for {@code
+   * questions} times.
+   */
+  private int raftDuring(Counting member, int requestLimiter) {
+    return raftDuring(member, member.status, requestLimiter);
+  }
+
+  private int raftDuring(Counting member, AtomicInteger other, int requestLimiter) {
+    int before = member.raft.get();
+    int until = other.get() + requestLimiter;
+    clock.runUntil("so many questions", MINUTE, () -> other.get() >= until);
+    return member.raft.get() - before;
+  }
+
+  @Test
+  void shouldAskOftenWhatAMemberTakesAloneOnlyWhereTheQuorumIsSlowOrItIsSilent() {
+    Counting member = new Counting();
+    try (MemberSampler sampler =
+        sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      raftDuring(member, member.alone, 3);
+      assertThat(raftDuring(member, member.alone, 10)).as("all is quick").isGreaterThan(50);
+
+      member.aloneAnswers = false;
+      raftDuring(member, member.alone, 3);
+      assertThat(raftDuring(member, member.alone, 20)).as("it is silent").isLessThan(70);
+
+      member.aloneAnswers = true;
+      raftDuring(member, member.alone, 3);
+      assertThat(raftDuring(member, member.alone, 10)).as("it answers").isGreaterThan(50);
+
+      member.quorumTakes = Duration.ofMillis(25);
+      raftDuring(member, member.alone, 3);
+      member.quorumTakes = Duration.ofMillis(24);
+      assertThat(raftDuring(member, member.alone, 20)).as("it was slow lately").isLessThan(70);
+    }
+  }
+
+  @Test
+  void shouldAskForTheStatusOftenOnlyWhereSomethingIsSilent() {
+    Counting member = new Counting();
+    try (MemberSampler sampler =
+        sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      // The raft state is asked for twice in an interval, the status in every fourth: eight to one.
+      assertThat(raftDuring(member, 10)).as("all answers").isGreaterThan(50);
+
+      member.raftAnswers = false;
+      raftDuring(member, 3);
+      assertThat(raftDuring(member, 20)).as("the raft state is silent").isLessThan(70);
+
+      member.raftAnswers = true;
+      member.statusAnswers = false;
+      raftDuring(member, 3);
+      assertThat(raftDuring(member, 20)).as("the status is silent").isLessThan(70);
+
+      member.statusAnswers = true;
+      raftDuring(member, 3);
+      assertThat(raftDuring(member, 10)).as("all answers again").isGreaterThan(50);
+    }
+  }
+
+  private int quorumDuring(Counting member, Counting other, int requestLimiter) {
+    int before = member.quorum.get();
+    int until = other.quorum.get() + requestLimiter;
+    clock.runUntil("so many questions", MINUTE, () -> other.quorum.get() >= until);
+    return member.quorum.get() - before;
+  }
+
+  /**
+   * Members share the quiet period. An unusual outcome of one member is a reason to ask all of
+   * them.
+   */
+  @Test
+  void shouldAskLessOftenWhileNothingIsUnusual() {
+    Counting quietly = new Counting();
+    Counting always = new Counting();
+    Counting troubled = new Counting();
+    QuietPeriod quiet = new QuietPeriod(clock, 200_000_000);
+    try (MemberSampler first = sampler("http://m1:1", quietly, quiet);
+        MemberSampler second = sampler("http://m2:1", troubled, quiet);
+        MemberSampler third =
+            sampler("http://m3:1", always, new QuietPeriod(clock, QuietPeriod.NEVER))) {
+      SourceInterval eased = new SourceInterval(OFTEN.nanos(), Duration.ofHours(2).toNanos());
+      first.start(MemberIntervals.of(eased, eased), READ_ONLY);
+      second.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      third.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
+      quorumDuring(quietly, always, 5);
+      int raft = quietly.raft.get();
+      assertThat(quorumDuring(quietly, always, 50)).as("it is quiet").isZero();
+      assertThat(quietly.raft.get() - raft).as("the raft state is not eased").isBetween(70, 130);
+
+      troubled.raftAnswers = false;
+      quorumDuring(quietly, always, 20);
+      assertThat(quorumDuring(quietly, always, 50)).as("one is silent").isBetween(35, 65);
+    }
+  }
+
+  @Test
+  void shouldSeeThatAnAnswerIsLateForThisMember() {
+    Counting member = new Counting();
+    QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
+    try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
+
+      member.quorumTakes = member.quorumTakes.plusMillis(16);
+      quorumDuring(member, member, 10);
+      assertThat(quiet.at(clock.nanoTime())).as("16 ms more than at best").isTrue();
+
+      member.timing = new ElectionTiming(Duration.ofMillis(40), Duration.ofMillis(400));
+      clock.runUntil("that is late here", MINUTE, () -> !quiet.at(clock.nanoTime()));
+    }
+  }
+
+  /** A learner takes no linearizable reads. */
+  @Test
+  void shouldNotTakeForUnusualWhatHasAlwaysFailed() {
+    Counting member = new Counting();
+    member.quorumAnswers = false;
+    QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
+    try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      quorumDuring(member, member, 3);
+      clock.runUntil("it is quiet", MINUTE, () -> quiet.at(clock.nanoTime()));
+
+      member.quorumAnswers = true;
+      quorumDuring(member, member, 3);
+      member.quorumAnswers = false;
+      clock.runUntil("it did answer before", MINUTE, () -> !quiet.at(clock.nanoTime()));
+    }
+  }
+
+  @Test
+  void shouldAskForTheStatusInPlaceOfALiveStateThatIsNotServed() {
+    Counting member = new Counting();
+    member.raftServed = false;
+    LeaderLog leaders = new LeaderLog();
+    try (MemberSampler sampler =
+        new MemberSampler(
+            clock,
+            URI.create("http://m1:1"),
+            member,
+            leaders,
+            SharedLimits.none(clock),
+            new QuietPeriod(clock, QuietPeriod.NEVER),
+            PollingPolicy.ALONE,
+            new HeatmapRecorder(null, HeatmapRecorder.FINE),
+            100_000_000)) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      quorumDuring(member, member, 5);
+      int status = member.status.get();
+      int raft = member.raft.get();
+      quorumDuring(member, member, 40);
+
+      // A quarter of 80 questions goes to the live state, in case the member serves it by now.
+      assertThat(member.status.get() - status).isBetween(50, 90);
+      assertThat(member.raft.get() - raft).isBetween(10, 30);
+      assertThat(leaders.term()).as("whom it follows is noted").isEqualTo(1);
+    }
+  }
+
+  private MemberSampler sampler(String endpoint, MemberSource member, QuietPeriod quiet) {
+    return new MemberSampler(
+        clock,
+        URI.create(endpoint),
+        member,
+        new LeaderLog(),
+        SharedLimits.none(clock),
+        quiet,
+        PollingPolicy.ALONE,
+        new HeatmapRecorder(null, HeatmapRecorder.FINE),
+        100_000_000);
+  }
+}

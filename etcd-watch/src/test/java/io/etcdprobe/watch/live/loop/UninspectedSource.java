@@ -1,0 +1,37 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.watch.member.DataHash;
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.V2Store;
+import java.util.Optional;
+
+/** A member source for tests that are not about inspections, whose requests it refuses. */
+interface UninspectedSource extends MemberSource {
+
+  private static <T> ReadResult<T> refused() {
+    return ReadResult.failed(0, 0, new ReadError(ReadError.Kind.FORBIDDEN, "not scripted"));
+  }
+
+  @Override
+  default ReadResult<DataHash> hash(long revision) {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<V2Store> v2Store() {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<Optional<StopHold>> hold() {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<PeerCertificate> peerCertificate(String peerUrl) {
+    return refused();
+  }
+}

@@ -1,0 +1,466 @@
+package io.etcdprobe.watch.live.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.watch.live.timer.ScriptedClock;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A whole watch of three members that follow a script, by a clock that the test moves. */
+@Timeout(ScriptedClock.TEST_SECONDS)
+class WatchByScriptTest {
+
+  private static final long MILLI = 1_000_000;
+  private static final long SECOND = 1_000 * MILLI;
+
+  private final ScriptedClock clock = new ScriptedClock();
+  private final Map<URI, ScriptedMember> members = new LinkedHashMap<>();
+  private final List<WatchReport> reports = new ArrayList<>();
+  private final Watch watch;
+
+  WatchByScriptTest() {
+    for (String id : List.of("1", "2", "3")) {
+      members.put(
+          URI.create("http://m" + id + ":2379"), new ScriptedMember(clock, id, this::member));
+    }
+    watch = LoneWatch.start(clock, List.copyOf(members.keySet()), members::get);
+  }
+
+  @AfterEach
+  void close() {
+    watch.close();
+    clock.run(0);
+  }
+
+  /** Judges once a second, as the command does. */
+  private void seconds(int number) {
+    for (int i = 0; i < number; i++) {
+      clock.run(SECOND);
+      reports.add(watch.judge());
+    }
+  }
+
+  private ScriptedMember member(String id) {
+    return members.get(URI.create("http://m" + id + ":2379"));
+  }
+
+  /** The findings of the last reports, with their members: {@code m2 member-down}. */
+  private List<String> found(int lately) {
+    TreeSet<String> found = new TreeSet<>();
+    for (WatchReport report : reports.subList(reports.size() - lately, reports.size())) {
+      for (Finding finding : report.findings()) {
+        if (finding.severity() != Severity.INFO) {
+          found.add(finding.member() + " " + finding.cause().key());
+        }
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  @Test
+  void shouldSayOkAndAskHalfAsOftenOnceAllHasBeenQuietForAWhile() {
+    seconds(20);
+    int before = questions();
+    seconds(10);
+    int awake = questions() - before;
+    seconds(30);
+    before = questions();
+    seconds(10);
+
+    assertThat(questions() - before).as("quiet").isBetween(awake / 3, 2 * awake / 3);
+    assertThat(found(70)).isEmpty();
+    assertThat(reports.getLast().status()).isEqualTo(WatchStatus.OK);
+  }
+
+  @Test
+  void readsOtherMembersMetricsRarelyUntilTheirRaftStateShowsABacklog() {
+    seconds(60);
+    int own = member("1").metricsReads;
+    int other = member("2").metricsReads;
+    seconds(100);
+    assertThat(member("1").metricsReads - own).isGreaterThanOrEqualTo(24);
+    assertThat(member("2").metricsReads - other).isLessThanOrEqualTo(2);
+
+    other = member("2").metricsReads;
+    member("2").backlog = 10;
+    clock.run(4 * SECOND);
+
+    assertThat(member("2").metricsReads - other).isGreaterThanOrEqualTo(3);
+  }
+
+  @Test
+  void reportsAStallFromBetweenTwoRareReadings() {
+    seconds(75);
+    member("2").stalledUnseen(1.5);
+    member("2").backlog = 10;
+    seconds(1);
+    member("2").backlog = 0;
+    seconds(10);
+
+    assertThat(found(10)).contains("m2 disk-stall");
+  }
+
+  @Test
+  void shouldWakeFromItsQuietAtTheFirstLateAnswer() {
+    seconds(60);
+    assertThat(watch.quiet()).isTrue();
+    member("2").takes = 60 * MILLI;
+    clock.run(3 * SECOND);
+
+    assertThat(watch.quiet()).as("before anybody judges").isFalse();
+  }
+
+  @Test
+  void shouldNameTheMemberThatHangsAndGoOnAskingTheOthers() {
+    seconds(40);
+    int others = member("1").questions + member("3").questions;
+    member("2").hangs = true;
+    seconds(20);
+
+    assertThat(found(10)).isNotEmpty().allMatch(finding -> finding.startsWith("m2 "));
+    assertThat(found(20)).as("a paused process").doesNotContain("m2 disk-stall");
+    assertThat(member("1").questions + member("3").questions - others)
+        .as("nobody waits for it")
+        .isGreaterThan(100);
+
+    member("2").hangs = false;
+    seconds(60);
+    assertThat(found(10)).isEmpty();
+  }
+
+  @Test
+  void shouldTakeAMemberThatIsGoneForDownAndSeeItComeBack() {
+    seconds(40);
+    member("3").die();
+    seconds(10);
+    assertThat(found(1)).containsExactly("m3 member-down");
+
+    member("3").down = false;
+    seconds(30);
+    assertThat(found(5)).isEmpty();
+  }
+
+  /** One more down would stop the cluster, though all members run. */
+  @Test
+  void shouldSayThatAMemberThatWasReplacedDoesNotServeYet() {
+    seconds(40);
+    member("3").die();
+    seconds(3);
+    MemberInfo anew =
+        new MemberInfo("4", "m3", List.of("http://m3:2379"), List.of("http://m3"), false);
+    for (String id : List.of("1", "2")) {
+      member(id).lists = List.of(member(id).lists.get(0), member(id).lists.get(1), anew);
+    }
+    member("3").replace("4");
+    member("1").sendsTo = Map.of("4", 1.0);
+    seconds(30);
+    assertThat(found(15)).containsExactly("m3 not-serving");
+    assertThat(reports.getLast().findings().getFirst().text())
+        .contains("m1 sends it the whole database", "no member is left to spare");
+
+    member("1").sendsTo = Map.of("4", 0.0);
+    member("3").hangs = false;
+    seconds(30);
+    assertThat(found(10)).isEmpty();
+  }
+
+  @Test
+  void shouldNameTheSnapshotAfterWhichTheDiskStalls() {
+    seconds(40);
+    member("1").saved += 9000;
+    seconds(10);
+    assertThat(found(50)).as("it disturbs nobody").isEmpty();
+
+    member("1").stall(1.2);
+    seconds(5);
+    assertThat(found(3)).containsExactly("m1 maintenance");
+  }
+
+  /** Else the alert for a lost quorum ends while all is still down. */
+  @Test
+  void shouldKnowHowLargeTheClusterIsHoweverLongItIsDown() {
+    seconds(40);
+    members.values().forEach(ScriptedMember::die);
+    seconds(600);
+
+    assertThat(reports.getLast().cluster().quorum()).isEqualTo(2);
+    assertThat(reports.getLast().members()).extracting(MemberReport::name).contains("m1", "m3");
+  }
+
+  /** A busy machine may not answer the first question in time. */
+  @Test
+  void shouldNotBeReadyBeforeItKnowsTheMembersNames() {
+    members.values().forEach(member -> member.keepsList = 1);
+    clock.runUntil("it is ready", 5 * SECOND, watch::ready);
+
+    assertThat(watch.judge().members())
+        .extracting(MemberReport::name)
+        .containsExactlyInAnyOrder("m1", "m2", "m3");
+  }
+
+  @Test
+  void shouldNotCallAMemberDownThatLeftTheCluster() {
+    seconds(40);
+    member("3").die();
+    for (String id : List.of("1", "2")) {
+      member(id).lists = member(id).lists.subList(0, 2);
+    }
+    seconds(60);
+
+    assertThat(found(10)).isEmpty();
+    assertThat(reports.getLast().members()).hasSize(2);
+    assertThat(reports.getLast().unwatched())
+        .singleElement()
+        .satisfies(
+            left -> {
+              assertThat(left.name()).isEqualTo("m3");
+              assertThat(left.kind()).isEqualTo(UnwatchedMember.Kind.LEFT);
+            });
+  }
+
+  @Test
+  void shouldForgetAMemberThatItFoundItselfAndThatLeft() {
+    URI given = URI.create("http://m1:2379");
+    try (Watch alone = LoneWatch.start(clock, List.of(given), members::get)) {
+      judge(alone, 30);
+      assertThat(alone.judge().members()).hasSize(3);
+
+      member("3").die();
+      member("1").lists = member("1").lists.subList(0, 2);
+      member("2").lists = member("1").lists;
+      judge(alone, 60);
+
+      assertThat(alone.judge().members()).hasSize(2);
+      assertThat(alone.judge().unwatched()).isEmpty();
+    }
+  }
+
+  /** Of two clusters the one that answers is watched, whichever endpoint is given first. */
+  @Test
+  void shouldNotMixTwoClusters() {
+    ScriptedMember lost = member("1");
+    lost.lists = lost.lists.subList(0, 1);
+    ScriptedMember other = member("2");
+    other.cluster = "d";
+    other.lists = other.lists.subList(1, 2);
+    List<URI> endpoints = List.of(URI.create("http://m1:2379"), URI.create("http://m2:2379"));
+    try (Watch both = LoneWatch.start(clock, endpoints, members::get)) {
+      judge(both, 10);
+      lost.die();
+      judge(both, 10);
+
+      WatchReport report = both.judge();
+      assertThat(report.members()).extracting(MemberReport::name).containsExactly("m2");
+      assertThat(report.unwatched())
+          .singleElement()
+          .satisfies(
+              apart -> {
+                assertThat(apart.name()).isEqualTo("http://m1:2379");
+                assertThat(apart.kind()).isEqualTo(UnwatchedMember.Kind.OTHER_CLUSTER);
+              });
+    }
+  }
+
+  private void judge(Watch other, int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      clock.run(SECOND);
+      other.judge();
+    }
+  }
+
+  @Test
+  void shouldNotBelieveTheListOfAMemberThatIsCutOff() {
+    seconds(20);
+    member("2").cutOff = true;
+    seconds(5);
+    member("2").lists = member("2").lists.subList(0, 2);
+    seconds(60);
+
+    assertThat(reports)
+        .extracting(report -> report.cluster().size())
+        .endsWith(3, 3)
+        .doesNotContain(2);
+  }
+
+  /** A stopped container, a suspended machine: a fault of ours says nothing about a member. */
+  @Test
+  void shouldBlameNobodyForAStandstillOfItsOwn() {
+    for (int length : new int[] {20, 60, 600}) {
+      seconds(40);
+      clock.standStill(length * SECOND);
+      seconds(20);
+    }
+
+    assertThat(found(reports.size())).isEmpty();
+  }
+
+  /**
+   * The monotonic clock of a suspended machine stands still. What the members counted in the hours
+   * of a closed laptop is not of the last second.
+   */
+  @Test
+  void shouldNotDateWhatHappenedWhileItsMachineWasSuspended() {
+    for (int hours = 8; hours <= 24; hours += 8) {
+      seconds(40);
+      clock.setDayTimeError(Duration.ofHours(hours));
+      members.values().forEach(member -> member.stalledUnseen(1.2));
+      seconds(40);
+    }
+    assertThat(found(reports.size())).isEmpty();
+
+    member("1").stall(1.2);
+    seconds(5);
+    assertThat(found(3)).containsExactly("m1 disk-stall");
+  }
+
+  /** A VPN that is down for a moment: no member answers, and nothing is refused. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void shouldBlameNobodyIfAllAreSilentForAMoment(int length) {
+    seconds(40);
+    long until = clock.nanoTime() + length * SECOND;
+    members.values().forEach(member -> member.silentUntil = until);
+    seconds(30);
+
+    assertThat(found(reports.size())).isEmpty();
+  }
+
+  @Test
+  void shouldBlameNobodyForAJumpOfItsOwnClock() {
+    seconds(40);
+    for (int hour : new int[] {1, 0, -1, 0}) {
+      boolean forwards = clock.instant().isBefore(clock.rightTime().plus(Duration.ofHours(hour)));
+      clock.setDayTimeError(Duration.ofHours(hour));
+      seconds(2);
+      assertThat(reports.getLast().findings())
+          .extracting(Finding::text)
+          .containsExactly(
+              "the clock of etcd-probe's machine jumped "
+                  + (forwards
+                      ? "forwards by 60 min, or the machine was suspended"
+                      : "back by 60 min"));
+      seconds(100);
+      assertThat(reports.getLast().findings()).isEmpty();
+    }
+
+    assertThat(found(reports.size())).isEmpty();
+    assertThat(reports).extracting(WatchReport::status).containsOnly(WatchStatus.OK);
+  }
+
+  /**
+   * One key of 300 kB is written until a quota of 200 MB is reached, as in a real case of 2.4 MB/s.
+   * The warning once came 13 s before; now at least ten times earlier, if the growth lasts as long.
+   */
+  @ParameterizedTest(name = "{1} MB/s after {0} s")
+  @CsvSource({"0, 2.4, 81", "60, 2.4, 81", "0, 1.3, 150", "60, 1.3, 150", "60, 0.4, 487"})
+  void shouldWarnOfAKeyThatFloodsLongBeforeTheQuotaIsReached(
+      int quietSeconds, double megabytesPerSecond, int lastsSeconds) {
+    seconds(quietSeconds);
+    for (ScriptedMember member : members.values()) {
+      member.quotaBytes = 200e6;
+      member.grow(megabytesPerSecond * 1e6);
+    }
+    int seen = 0;
+    do {
+      seconds(1);
+      seen++;
+    } while (found(1).isEmpty() && seen < lastsSeconds);
+
+    assertThat(found(1)).isNotEmpty().allMatch(finding -> finding.endsWith(" quota"));
+    assertThat(lastsSeconds - seen)
+        .as("seconds before NOSPACE")
+        .isGreaterThanOrEqualTo(Math.min(130, lastsSeconds - 20));
+  }
+
+  @Test
+  void shouldTellOfAStallThatTheLeadersMetricsShow() {
+    seconds(40);
+    member("1").stall(1.2);
+    seconds(5);
+
+    assertThat(found(3)).containsExactly("m1 disk-stall");
+    assertThat(watch.quiet()).isFalse();
+  }
+
+  /** As recorded: the leadership was lost after two seconds, and the disk never came back. */
+  @ParameterizedTest
+  @ValueSource(strings = {"3.4.23-leader", "3.5.30-leader", "3.4.23-follower", "3.5.30-follower"})
+  void shouldNameADiskWhileItHangs(String recorded) throws IOException {
+    boolean led = recorded.endsWith("leader");
+    member(led ? "1" : "2").plays(new RecordedPages(recorded, same -> same), 20);
+    seconds(20);
+    if (led) {
+      member("2").leader = "2";
+      member("3").leader = "2";
+    }
+    seconds(5);
+    assertThat(found(1)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
+
+    seconds(60);
+    assertThat(found(50)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
+    assertThat(reports.getLast().status()).isEqualTo(WatchStatus.CRITICAL);
+  }
+
+  /** No raft entry shows it then: the disks of all members hang. */
+  @Test
+  void shouldNameTheHangingDiskOfALeaderThatNobodyDeposes() throws IOException {
+    member("1").plays(new RecordedPages("3.5.30-all", same -> same), 20);
+    seconds(20);
+    seconds(5);
+
+    assertThat(found(1)).contains("m1 disk-stall");
+  }
+
+  /** The loop also waits while the member takes in a snapshot, or applies what its log has. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"etcd_server_snapshot_apply_in_progress", "etcd_server_proposals_applied"})
+  void shouldBlameNoDiskWhenTheMemberIsBusyApplying(String family) throws IOException {
+    AtomicInteger grows = new AtomicInteger();
+    member("2")
+        .plays(
+            new RecordedPages(
+                "3.5.30-follower",
+                page ->
+                    page.replaceAll(
+                        family + "_total .*", family + "_total " + grows.incrementAndGet())),
+            40);
+    seconds(60);
+
+    assertThat(found(20)).doesNotContain("m2 disk-stall");
+  }
+
+  /** Its fdatasyncs stand still as those of a disk that hangs do. */
+  @Test
+  void shouldFindNothingInAClusterToWhichNobodyWrites() {
+    seconds(40);
+    members.values().forEach(ScriptedMember::rest);
+    seconds(60);
+
+    assertThat(found(60)).isEmpty();
+  }
+
+  private int questions() {
+    return members.values().stream().mapToInt(member -> member.questions).sum();
+  }
+}

@@ -1,0 +1,97 @@
+package io.etcdprobe.watch.live.polling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PollingTimerTest {
+
+  private static final long INTERVAL = 1000;
+  private static final long QUIET = 1800;
+  private static final SourceInterval SOURCE = new SourceInterval(INTERVAL, QUIET);
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, -7, Long.MAX_VALUE - 1500, Long.MIN_VALUE})
+  void asksAtTheIntervalWhateverTheClockSays(long origin) {
+    PollingTimer pollingTimer = new PollingTimer(origin, SOURCE, null, bound -> 400);
+
+    assertThat(pollingTimer.left(origin)).isNotPositive();
+    pollingTimer.ended(origin, false);
+    for (int question = 0; question < 5; question++) {
+      long due = origin + 600 + question * INTERVAL;
+      assertThat(pollingTimer.left(due - 1)).isEqualTo(1);
+      pollingTimer.woke(due + 3);
+      assertThat(pollingTimer.left(due + 3)).isEqualTo(-3);
+      pollingTimer.ended(due + 20, false);
+    }
+  }
+
+  @Test
+  void asksASlowSourceAgainAtOnceAndMakesNothingUp() {
+    PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
+
+    pollingTimer.ended(5 * INTERVAL, false);
+    assertThat(pollingTimer.left(5 * INTERVAL)).isZero();
+    pollingTimer.ended(5 * INTERVAL + 10, false);
+
+    assertThat(pollingTimer.left(5 * INTERVAL + 10)).isEqualTo(INTERVAL - 10);
+  }
+
+  @Test
+  void wakingALittleLateKeepsTheBeat() {
+    PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
+
+    pollingTimer.woke(INTERVAL - 1);
+    assertThat(pollingTimer.left(INTERVAL - 1)).isEqualTo(1 - INTERVAL);
+    pollingTimer.ended(INTERVAL - 1, false);
+
+    assertThat(pollingTimer.left(INTERVAL - 1)).isEqualTo(1);
+  }
+
+  @Test
+  void asksLessOftenWhileItIsQuiet() {
+    PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
+
+    pollingTimer.ended(20, true);
+
+    assertThat(pollingTimer.left(20)).isEqualTo(QUIET - 20);
+  }
+
+  /** It asks as soon, on average, as it would have asked without the quiet period. */
+  @Test
+  void hurriesWhenItIsNoLongerQuiet() {
+    PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> bound / 4);
+    pollingTimer.ended(-INTERVAL / 4, true);
+    long due = QUIET - INTERVAL / 4;
+
+    pollingTimer.hurry(due - INTERVAL);
+    assertThat(pollingTimer.left(0)).as("it is due soon").isEqualTo(due);
+
+    pollingTimer.hurry(due - INTERVAL - 1);
+    assertThat(pollingTimer.left(due - INTERVAL - 1)).as("it is not").isEqualTo(INTERVAL / 4);
+  }
+
+  /** Twenty sources that all woke from the same pause. */
+  @Test
+  void sourcesDoNotStayTogetherAfterTheProcessStoodStill() {
+    Random random = new Random(1);
+    Set<Long> due = new HashSet<>();
+    for (int source = 0; source < 20; source++) {
+      PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, random::nextLong);
+      long resumed = 50 * INTERVAL;
+      pollingTimer.woke(resumed);
+      assertThat(pollingTimer.left(resumed)).isBetween(0L, INTERVAL - 1);
+      due.add(pollingTimer.left(resumed));
+    }
+
+    long apart = due.stream().flatMapToLong(LongStream::of).max().orElseThrow();
+    assertThat(due).hasSizeGreaterThan(15);
+    assertThat(apart).isGreaterThan(INTERVAL / 2);
+  }
+}

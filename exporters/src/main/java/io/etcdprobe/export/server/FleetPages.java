@@ -1,0 +1,149 @@
+package io.etcdprobe.export.server;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.core.watch.fleet.FleetSummary;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.export.html.ClusterPage;
+import io.etcdprobe.export.html.FleetPage;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.prometheus.FleetMetrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The pages of many clusters; see {@code docs/fleet.md}. */
+final class FleetPages implements RequestHandler.Site {
+
+  private static final int BAD_REQUEST = 400;
+  private static final int NOT_FOUND = 404;
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int UNAVAILABLE = 503;
+
+  /** Prometheus's scrape timeout. */
+  private static final String TIMEOUT_HEADER = "X-Prometheus-Scrape-Timeout-Seconds";
+
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
+
+  /** Time for the answer's way to the scraper. */
+  private static final Duration MARGIN = Duration.ofMillis(500);
+
+  private final MetricsAnswer metrics;
+  private final Supplier<FleetReport> latest;
+  private final Function<String, @Nullable Heatmap> heatmaps;
+  private final TargetJudge judge;
+
+  FleetPages(
+      FleetMetrics metrics,
+      Supplier<FleetReport> latest,
+      Function<String, @Nullable Heatmap> heatmaps,
+      TargetJudge judge) {
+    this.metrics = new MetricsAnswer(metrics.registry());
+    this.latest = latest;
+    this.heatmaps = heatmaps;
+    this.judge = judge;
+  }
+
+  @Override
+  public Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException {
+    Query query = new Query(exchange.getRequestURI());
+    String path = String.valueOf(exchange.getRequestURI().getPath());
+    return switch (path) {
+      case "/" -> () -> overview(query.first("q"));
+      case "/cluster" -> () -> cluster(query.first("name"));
+      case "/metrics" -> () -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
+      case "/probe" -> probe(exchange, query);
+      case "/api/v1/clusters" -> () -> json(query.all("name"));
+      case "/api/v1/heatmap" -> () -> heatmap(query.first("name"));
+      case "/-/healthy" -> () -> WebResponse.plain(SidecarPages.OK, "etcd-probe lives.");
+      case "/-/ready" -> this::ready;
+      default -> () -> WebResponse.plain(NOT_FOUND, "There is no such page.");
+    };
+  }
+
+  private WebResponse overview(String search) {
+    return WebResponse.of(
+            SidecarPages.OK,
+            WebResponse.HTML,
+            FleetPage.render(latest.get(), search, Instant.now()))
+        .with("Content-Security-Policy", FleetPage.CONTENT_SECURITY_POLICY);
+  }
+
+  private WebResponse cluster(String name) {
+    return latest
+        .get()
+        .cluster(name)
+        .map(
+            found ->
+                WebResponse.of(
+                        SidecarPages.OK,
+                        WebResponse.HTML,
+                        ClusterPage.render(found, heatmaps.apply(name), Instant.now()))
+                    .with("Content-Security-Policy", ClusterPage.CONTENT_SECURITY_POLICY))
+        .orElseGet(() -> WebResponse.plain(NOT_FOUND, "There is no such cluster."));
+  }
+
+  private WebResponse json(List<String> names) {
+    FleetReport report = latest.get();
+    List<ClusterState> wanted =
+        names.isEmpty()
+            ? report.clusters()
+            : report.clusters().stream().filter(found -> names.contains(found.name())).toList();
+    return WebResponse.json(
+        DocumentType.FLEET.line(FleetSummary.of(new FleetReport(report.time(), wanted))));
+  }
+
+  private WebResponse heatmap(String name) {
+    Heatmap found = heatmaps.apply(name);
+    return found == null
+        ? WebResponse.plain(NOT_FOUND, "There is no such cluster.")
+        : WebResponse.json(DocumentType.HEATMAP.line(found));
+  }
+
+  /** Waits for the report here, where only this client is blocked. */
+  private Callable<WebResponse> probe(HttpExchange exchange, Query query)
+      throws InterruptedException {
+    String target = query.first("target");
+    if (target.isEmpty()) {
+      return () ->
+          WebResponse.plain(BAD_REQUEST, "target is missing: /probe?target=HOST:2379&module=M");
+    }
+    try {
+      ClusterState judged = judge.judge(target, query.first("module"), timeout(exchange));
+      return () ->
+          new MetricsAnswer(FleetMetrics.of(judged))
+              .to(exchange.getRequestURI(), exchange.getRequestHeaders());
+    } catch (TargetJudge.RefusedException refused) {
+      int status = refused instanceof TargetJudge.FullException ? TOO_MANY_REQUESTS : BAD_REQUEST;
+      return () ->
+          WebResponse.plain(status, OneLine.cut(String.valueOf(refused.getMessage()), 1000));
+    }
+  }
+
+  private static Duration timeout(HttpExchange exchange) {
+    String header = exchange.getRequestHeaders().getFirst(TIMEOUT_HEADER);
+    if (header == null || !header.matches("[0-9]{1,4}([.][0-9]{1,9})?")) {
+      return LONGEST_WAIT;
+    }
+    Duration given = Duration.ofMillis(Math.round(1000 * Double.parseDouble(header))).minus(MARGIN);
+    return given.isNegative()
+        ? Duration.ZERO
+        : given.compareTo(LONGEST_WAIT) < 0 ? given : LONGEST_WAIT;
+  }
+
+  private WebResponse ready() {
+    FleetReport report = latest.get();
+    boolean judged =
+        report.clusters().stream().anyMatch(found -> found.report() != null)
+            || report.clusters().stream().noneMatch(found -> found.trouble().isEmpty());
+    return report.clusters().isEmpty() || judged
+        ? WebResponse.plain(SidecarPages.OK, "etcd-probe is ready.")
+        : WebResponse.plain(UNAVAILABLE, "Not judged yet.");
+  }
+}

@@ -1,0 +1,59 @@
+package io.etcdprobe.export.server;
+
+import com.sun.net.httpserver.Headers;
+import io.etcdprobe.export.prometheus.MetricCatalog;
+import io.prometheus.client.CollectorRegistry;
+import io.prometheus.client.SampleNameFilter;
+import io.prometheus.client.exporter.common.TextFormat;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Answers {@code /metrics} as Prometheus's clients do: text or OpenMetrics, compressed or not, as
+ * the scraper accepts; with {@code ?name[]=...} only the named metrics or series.
+ */
+record MetricsAnswer(CollectorRegistry registry) {
+
+  /** A page about three members has some 22,000 characters. */
+  private static final int USUAL_CHARACTERS = 1 << 15;
+
+  WebResponse to(URI request, Headers headers) throws IOException {
+    List<String> names = MetricCatalog.series(new Query(request).all("name[]"));
+    String type = TextFormat.chooseContentType(headers.getFirst("Accept"));
+    boolean compressed = accepts(headers, "gzip");
+    // An encoder would take a lock and allocate an array for each character of a label.
+    StringWriter text = new StringWriter(USUAL_CHARACTERS);
+    TextFormat.writeFormat(
+        type,
+        text,
+        names.isEmpty()
+            ? registry.metricFamilySamples()
+            : registry.filteredMetricFamilySamples(
+                new SampleNameFilter.Builder().nameMustBeEqualTo(names).build()));
+    byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+    WebResponse answer = WebResponse.of(200, type, compressed ? gzip(body) : body);
+    return compressed ? answer.with("Content-Encoding", "gzip") : answer;
+  }
+
+  private static byte[] gzip(byte[] body) throws IOException {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream(body.length / 4);
+    try (OutputStream out = new GZIPOutputStream(compressed)) {
+      out.write(body);
+    }
+    return compressed.toByteArray();
+  }
+
+  private static boolean accepts(Headers headers, String encoding) {
+    List<String> fields = headers.get("Accept-Encoding");
+    return fields != null
+        && fields.stream()
+            .flatMap(field -> List.of(field.split(",")).stream())
+            .anyMatch(accepted -> accepted.strip().equalsIgnoreCase(encoding));
+  }
+}

@@ -1,0 +1,187 @@
+package io.etcdprobe.export.server;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates a client and sends the answer. Each request has a virtual thread, which may wait
+ * for its client within the limits. Work that needs processor time runs on other threads, one
+ * request at a time.
+ */
+final class RequestHandler implements HttpHandler {
+
+  private static final int UNAUTHORIZED = 401;
+  private static final int METHOD_NOT_ALLOWED = 405;
+  private static final int ERROR = 500;
+  private static final int BUSY = 503;
+
+  private static final Map<String, String> ALWAYS =
+      Map.of(
+          "Cache-Control", "no-store",
+          "X-Content-Type-Options", "nosniff",
+          "X-Frame-Options", "deny",
+          "Referrer-Policy", "no-referrer");
+
+  private static final String TOO_MANY = "Too many requests at once.";
+  private static final String ENDING = "etcd-probe is stopping.";
+
+  /** The pages that a listener has. */
+  interface Site {
+
+    /**
+     * Returns the task that answers a GET. This method runs on the client's own thread and may
+     * block. The task runs on a thread that all clients share, and must not block.
+     */
+    Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException;
+  }
+
+  private final WebConfigReloader access;
+  private final Site site;
+  private final Worker answers;
+  private final PasswordVerifier passwords;
+  private final ExchangeExecutor exchanges;
+  private final long mostBytes;
+
+  /** Size of all answers that are being sent. */
+  private final AtomicLong bytes = new AtomicLong();
+
+  /**
+   * @param exchanges that run this handler
+   * @param mostBytes of all answers that are being sent; a single one may be longer
+   */
+  RequestHandler(
+      WebConfigReloader access,
+      Site site,
+      Worker answers,
+      PasswordVerifier passwords,
+      ExchangeExecutor exchanges,
+      long mostBytes) {
+    this.access = access;
+    this.site = site;
+    this.answers = answers;
+    this.passwords = passwords;
+    this.exchanges = exchanges;
+    this.mostBytes = mostBytes;
+  }
+
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      WebConfigReloader.State state = access.now();
+      WebResponse answer = answer(exchange, state.users());
+      exchanges.sending();
+      int length = answer.body().length;
+      long sending = bytes.addAndGet(length);
+      try {
+        boolean fits = sending <= mostBytes || sending == length;
+        send(exchange, state.config(), fits ? answer : busy(TOO_MANY));
+      } finally {
+        bytes.addAndGet(-length);
+      }
+    }
+  }
+
+  private WebResponse answer(HttpExchange exchange, Users users) {
+    // From here on the client waits, also for the check of its password.
+    exchanges.answering();
+    WebResponse refusal = refusal(exchange, users);
+    if (refusal != null) {
+      return refusal;
+    }
+    return switch (exchange.getRequestMethod()) {
+      case "GET", "HEAD" -> answered(exchange);
+      default ->
+          WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are answered.")
+              .with("Allow", "GET, HEAD");
+    };
+  }
+
+  private WebResponse answered(HttpExchange exchange) {
+    try {
+      return done(answers, site.answering(exchange));
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      return busy(ENDING);
+    }
+  }
+
+  /** Returns the refusal of a client, or null if it is authorised. */
+  private @Nullable WebResponse refusal(HttpExchange exchange, Users users) {
+    if (users.none()) {
+      return null;
+    }
+    BasicCredentials basicCredentials =
+        BasicCredentials.of(exchange.getRequestHeaders().getFirst("Authorization"));
+    if (basicCredentials == null) {
+      return unauthorized();
+    }
+    try {
+      return switch (passwords.check(users, basicCredentials)) {
+        case RIGHT -> null;
+        case WRONG -> unauthorized();
+        case null -> busy(TOO_MANY);
+      };
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      return busy(ENDING);
+    }
+  }
+
+  /**
+   * Refuses a request because of the load. The connection is closed, to make room for a waiting
+   * client.
+   */
+  private static WebResponse busy(String line) {
+    return WebResponse.plain(BUSY, line).with("Retry-After", "5").with("Connection", "close");
+  }
+
+  private static WebResponse unauthorized() {
+    return WebResponse.plain(UNAUTHORIZED, "Name and password are needed.")
+        .with("WWW-Authenticate", "Basic realm=\"etcd-probe\", charset=\"UTF-8\"");
+  }
+
+  private static WebResponse done(Worker worker, Callable<WebResponse> work) {
+    Future<WebResponse> result;
+    try {
+      result = worker.submit(work);
+    } catch (RejectedExecutionException full) {
+      return busy(TOO_MANY);
+    }
+    try {
+      return result.get();
+    } catch (ExecutionException defect) {
+      return WebResponse.plain(ERROR, "This page could not be made: " + defect.getCause());
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      return busy(ENDING);
+    }
+  }
+
+  private static void send(HttpExchange exchange, WebConfig config, WebResponse answer)
+      throws IOException {
+    Headers headers = exchange.getResponseHeaders();
+    ALWAYS.forEach(headers::set);
+    answer.headers().forEach(headers::set);
+    config.headers().forEach(headers::set);
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      headers.set("Content-Length", Integer.toString(answer.body().length));
+      exchange.sendResponseHeaders(answer.status(), -1);
+      return;
+    }
+    exchange.sendResponseHeaders(answer.status(), answer.body().length);
+    // Its last part is written when it is closed, and that waits for the client, too.
+    try (OutputStream body = exchange.getResponseBody()) {
+      body.write(answer.body());
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package io.etcdprobe.export.server;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.etcdprobe.core.finding.FindingsSummary;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.sidecar.SidecarStatus;
+import io.etcdprobe.export.html.StatusPage;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.prometheus.SidecarMetrics;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Makes each page from the latest report at each request. */
+final class SidecarPages implements RequestHandler.Site {
+
+  static final int OK = 200;
+
+  private static final int NOT_FOUND = 404;
+  private static final int UNAVAILABLE = 503;
+
+  private final MetricsAnswer metrics;
+  private final Supplier<@Nullable SidecarReport> latest;
+  private final Function<SidecarReport, Heatmap> heatmap;
+  private final Runnable inspect;
+
+  /**
+   * @param heatmap the fdatasyncs of the last day
+   * @param inspect has the watch take new readings, for {@code /api/v1/status?inspect}
+   */
+  SidecarPages(
+      SidecarMetrics metrics,
+      Supplier<@Nullable SidecarReport> latest,
+      Function<SidecarReport, Heatmap> heatmap,
+      Runnable inspect) {
+    this.metrics = new MetricsAnswer(metrics.registry());
+    this.latest = latest;
+    this.heatmap = heatmap;
+    this.inspect = inspect;
+  }
+
+  @Override
+  public Callable<WebResponse> answering(HttpExchange exchange) {
+    return () -> answer(exchange);
+  }
+
+  private WebResponse answer(HttpExchange exchange) throws IOException {
+    return switch (WebPage.at(exchange.getRequestURI().getPath())) {
+      case null -> WebResponse.plain(NOT_FOUND, "There is no such page.");
+      case START -> start();
+      case METRICS -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
+      case STATUS -> {
+        if ("inspect".equals(exchange.getRequestURI().getRawQuery())) {
+          inspect.run();
+        }
+        yield json(report -> DocumentType.SIDECAR.line(SidecarStatus.of(report)));
+      }
+      case FINDINGS ->
+          json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
+      case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap.apply(report)));
+      case HEALTHY -> WebResponse.plain(OK, "etcd-probe lives.");
+      case READY ->
+          latest.get() == null
+              ? WebResponse.plain(UNAVAILABLE, "Not judged yet.")
+              : WebResponse.plain(OK, "etcd-probe is ready.");
+    };
+  }
+
+  /** The page for people. */
+  private WebResponse start() {
+    SidecarReport report = latest.get();
+    return WebResponse.of(
+            OK,
+            WebResponse.HTML,
+            StatusPage.render(
+                report,
+                report == null ? null : heatmap.apply(report),
+                Instant.now(),
+                WebPage.links()))
+        .with("Content-Security-Policy", StatusPage.CONTENT_SECURITY_POLICY);
+  }
+
+  /**
+   * A page for programs.
+   *
+   * @param line makes the document
+   */
+  private WebResponse json(Function<SidecarReport, String> line) {
+    SidecarReport report = latest.get();
+    return report == null
+        ? WebResponse.of(UNAVAILABLE, WebResponse.JSON, "{\"error\":\"not judged yet\"}\n")
+        : WebResponse.json(line.apply(report));
+  }
+}

@@ -1,0 +1,121 @@
+package io.etcdprobe.export.server;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.InvalidKeyException;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks users' passwords against their bcrypt hashes, which takes long by design. Results are
+ * cached by a keyed digest, so repeated scrapes cost no further check, with a right or a wrong
+ * password. An unknown name takes as long as a wrong password.
+ */
+final class Users {
+
+  private static final String DIGEST = "HmacSHA256";
+
+  /** Most cached results of valid credentials; there are fewer users. */
+  private static final int MAX_RIGHT = 256;
+
+  /** Most cached results of invalid credentials; the one used longest ago is dropped first. */
+  private static final int MAX_WRONG = 1024;
+
+  /** The result of a check. */
+  enum Verdict {
+    RIGHT,
+    WRONG
+  }
+
+  private static final BCrypt.Verifyer VERIFIER =
+      BCrypt.verifyer(
+          BCrypt.Version.VERSION_2B, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2B));
+
+  private final Map<String, String> hashes;
+  private final String hashOfNobody;
+  private final SecretKeySpec key;
+  private final Set<ByteBuffer> right = ConcurrentHashMap.newKeySet();
+  private final Map<ByteBuffer, Verdict> wrong =
+      Collections.synchronizedMap(
+          new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<ByteBuffer, Verdict> eldest) {
+              return size() > MAX_WRONG;
+            }
+          });
+
+  /**
+   * @param hashes by name
+   */
+  Users(Map<String, String> hashes) {
+    this.hashes = Map.copyOf(hashes);
+    byte[] chance = new byte[32];
+    new SecureRandom().nextBytes(chance);
+    this.key = new SecretKeySpec(chance, DIGEST);
+    this.hashOfNobody = hashOfNobody(hashes);
+  }
+
+  /** A hash that fits no password, with the highest cost among the users' hashes. */
+  private static String hashOfNobody(Map<String, String> hashes) {
+    String cost =
+        hashes.values().stream()
+            .map(hash -> hash.substring(4, 6))
+            .max(String::compareTo)
+            .orElse("10");
+    return "$2b$" + cost + "$" + ".".repeat(53);
+  }
+
+  /** Whether there are no users, so that no password is needed. */
+  boolean none() {
+    return hashes.isEmpty();
+  }
+
+  /** The result of an earlier check, or null; quick. */
+  @Nullable Verdict known(BasicCredentials basicCredentials) {
+    ByteBuffer digest = digest(basicCredentials);
+    return right.contains(digest) ? Verdict.RIGHT : wrong.get(digest);
+  }
+
+  /** Checks credentials; takes tens to hundreds of milliseconds. */
+  Verdict check(BasicCredentials basicCredentials) {
+    String hash = hashes.get(basicCredentials.name());
+    boolean fits =
+        VERIFIER.verify(
+                    basicCredentials.password(),
+                    (hash == null ? hashOfNobody : hash).getBytes(StandardCharsets.US_ASCII))
+                .verified
+            && hash != null;
+    ByteBuffer digest = digest(basicCredentials);
+    if (!fits) {
+      wrong.put(digest, Verdict.WRONG);
+      return Verdict.WRONG;
+    }
+    if (right.size() < MAX_RIGHT) {
+      right.add(digest);
+    }
+    return Verdict.RIGHT;
+  }
+
+  private ByteBuffer digest(BasicCredentials basicCredentials) {
+    try {
+      Mac mac = Mac.getInstance(DIGEST);
+      mac.init(key);
+      byte[] name = basicCredentials.name().getBytes(StandardCharsets.UTF_8);
+      mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(name.length).array());
+      mac.update(name);
+      return ByteBuffer.wrap(mac.doFinal(basicCredentials.password()));
+    } catch (NoSuchAlgorithmException | InvalidKeyException everyPlatformHasIt) {
+      throw new IllegalStateException(everyPlatformHasIt);
+    }
+  }
+}

@@ -1,0 +1,283 @@
+package io.etcdprobe.export.server;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.export.server.WebConfig.ClientAuth;
+import io.etcdprobe.export.server.WebConfig.NamedFile;
+import io.etcdprobe.export.text.SpellingSuggestion;
+import io.etcdprobe.export.yaml.YamlNode;
+import io.etcdprobe.export.yaml.YamlNode.Entry;
+import io.etcdprobe.export.yaml.YamlNode.Scalar;
+import io.etcdprobe.export.yaml.YamlReader;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a web configuration file, in the form that Prometheus's exporters share (the exporter
+ * toolkit). Each key has the same meaning as in the toolkit, or is rejected. An unknown key is an
+ * error, because a misspelt one must not disable authentication. Error messages have keys, never
+ * values that can be secrets.
+ */
+record WebConfigParser(Path file, WebConfigErrors faults) {
+
+  private static final String TLS = "tls_server_config";
+  private static final String USERS = "basic_auth_users";
+  private static final String HTTP = "http_server_config";
+  private static final String RATE_LIMIT = "rate_limit";
+
+  /** The limits of bcrypt itself. */
+  private static final int LEAST_COST = 4;
+
+  private static final int GREATEST_COST = 31;
+
+  /** 2^14 rounds take about a second; each step doubles the time. */
+  private static final int MAX_COST = 14;
+
+  private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
+
+  private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
+
+  /** The JDK's names. The two older protocols are switched off in the JDK. */
+  private static final List<String> PROTOCOLS = List.of("", "", "TLSv1.2", "TLSv1.3");
+
+  private static final int OLDEST = VERSIONS.indexOf("TLS12");
+
+  /** Older names of client authentications, which the exporter toolkit accepts too. */
+  private static final Map<String, ClientAuth> OLDER_NAMES =
+      Map.of("RequireClientCert", ClientAuth.REQUIRE_ANY_CLIENT_CERT);
+
+  private static final List<String> TLS_KEYS =
+      List.of(
+          "cert_file",
+          "key_file",
+          "client_auth_type",
+          "client_ca_file",
+          "min_version",
+          "max_version",
+          "prefer_server_cipher_suites");
+
+  /** Keys that only the exporter toolkit accepts, with the alternative. */
+  private static final Map<String, String> NOT_TAKEN =
+      Map.of(
+          "cert", "is not accepted here: put it in a file and name that in cert_file",
+          "key", "is not accepted here: put it in a file and name that in key_file",
+          "client_ca", "is not accepted here: put it in a file and name that in client_ca_file",
+          "client_allowed_sans",
+              "is not accepted here, and leaving it out lets in every client that client_ca_file"
+                  + " signed: give a CA that signs those clients only",
+          "cipher_suites", "is not accepted here: the JDK's safe suites are offered; remove it",
+          "curve_preferences", "is not accepted here: the JDK's curves are offered; remove it");
+
+  /** The headers that Prometheus's exporters allow, with their values where these are limited. */
+  private static final Map<String, List<String>> HEADERS =
+      Map.of(
+          "Content-Security-Policy", List.of(),
+          "Strict-Transport-Security", List.of(),
+          "X-Content-Type-Options", List.of("nosniff"),
+          "X-Frame-Options", List.of("deny", "sameorigin"),
+          "X-XSS-Protection", List.of());
+
+  /**
+   * Returns a file's valid parts.
+   *
+   * @param file the file with this text; relative paths are relative to its directory
+   * @param faults receives all errors
+   */
+  static WebConfig parse(Path file, String text, WebConfigErrors faults) {
+    return new WebConfigParser(file, faults).config(YamlReader.read(text, faults));
+  }
+
+  private WebConfig config(@Nullable YamlNode root) {
+    WebConfigSection all = WebConfigSection.of("", root, faults);
+    if (all == null) {
+      return WebConfig.NONE;
+    }
+    all.allow(List.of(TLS, USERS, HTTP, RATE_LIMIT), Map.of());
+    rateLimit(all.section(RATE_LIMIT));
+    return new WebConfig(
+        tls(all.section(TLS)), users(all.section(USERS)), headers(all.section(HTTP)));
+  }
+
+  private WebConfig.@Nullable Tls tls(@Nullable WebConfigSection tls) {
+    if (tls == null) {
+      return null;
+    }
+    tls.allow(TLS_KEYS, NOT_TAKEN);
+    NamedFile certificate = file(tls, "cert_file");
+    NamedFile key = file(tls, "key_file");
+    NamedFile clientCa = file(tls, "client_ca_file");
+    if (certificate == null && !tls.has("cert")) {
+      tls.fault("needs cert_file, the certificate to show");
+    }
+    if (key == null && !tls.has("key")) {
+      tls.fault("needs key_file, the certificate's key");
+    }
+    if (Boolean.FALSE.equals(tls.truth("prefer_server_cipher_suites"))) {
+      tls.fault("prefer_server_cipher_suites", "can only be true; remove it");
+    }
+    ClientAuth clientAuth = clientAuth(tls, clientCa != null);
+    List<String> protocols = protocols(tls);
+    return certificate == null || key == null
+        ? null
+        : new WebConfig.Tls(certificate, key, clientCa, clientAuth, protocols);
+  }
+
+  private static ClientAuth clientAuth(WebConfigSection tls, boolean hasCa) {
+    String name = tls.text("client_auth_type");
+    ClientAuth type = name == null || name.isEmpty() ? ClientAuth.NO_CLIENT_CERT : type(name);
+    if (type == null) {
+      List<String> names = Arrays.stream(ClientAuth.values()).map(ClientAuth::key).toList();
+      String suggestion = SpellingSuggestion.suggestion(String.valueOf(name), names);
+      tls.fault(
+          "client_auth_type",
+          "is not "
+              + OneLine.brief(String.valueOf(name))
+              + (suggestion.isEmpty() ? "; it is one of " + String.join(", ", names) : suggestion));
+      return ClientAuth.NO_CLIENT_CERT;
+    }
+    if (type.verified() && !hasCa && !tls.has("client_ca")) {
+      tls.fault(
+          "client_auth_type", type.key() + " needs client_ca_file; the system's CAs are not used");
+    }
+    if (!type.verified() && hasCa) {
+      tls.fault(
+          "client_ca_file",
+          ("is not used with client_auth_type %s: give RequireAndVerifyClientCert or"
+                  + " VerifyClientCertIfGiven")
+              .formatted(type.key()));
+    }
+    return type;
+  }
+
+  private static @Nullable ClientAuth type(String name) {
+    return Stream.of(ClientAuth.values())
+        .filter(type -> type.key().equals(name))
+        .findFirst()
+        .orElse(OLDER_NAMES.get(name));
+  }
+
+  private static List<String> protocols(WebConfigSection tls) {
+    int least = version(tls, "min_version", OLDEST);
+    int most = version(tls, "max_version", VERSIONS.size() - 1);
+    if (least > most) {
+      tls.fault("min_version", "is newer than max_version");
+      return List.of();
+    }
+    return PROTOCOLS.subList(least, most + 1);
+  }
+
+  private static int version(WebConfigSection tls, String key, int otherwise) {
+    String name = tls.text(key);
+    if (name == null) {
+      return otherwise;
+    }
+    int version = VERSIONS.indexOf(name);
+    if (version < 0) {
+      tls.fault(key, "is not '" + OneLine.brief(name) + "'; it is TLS12 or TLS13");
+    } else if (version < OLDEST) {
+      tls.fault(key, name + " is too old: TLS12 is the least");
+    }
+    return version < OLDEST ? otherwise : version;
+  }
+
+  private static Map<String, String> users(@Nullable WebConfigSection all) {
+    Map<String, String> users = new LinkedHashMap<>();
+    if (all == null) {
+      return users;
+    }
+    for (Entry user : all.entries()) {
+      if (user.key().contains(":")) {
+        all.fault(user, "a user name in HTTP has no colon; give another");
+      }
+      String passwordHash = user.value() instanceof Scalar scalar ? scalar.text() : "";
+      Matcher hash = BCRYPT.matcher(passwordHash);
+      if (hash.matches()) {
+        String unusable = unusable(Integer.parseInt(hash.group(1)));
+        if (unusable != null) {
+          all.fault(user, unusable);
+        }
+        users.put(user.key(), passwordHash);
+      } else {
+        all.fault(
+            user,
+            "is not a bcrypt hash (2a, 2b or 2y): make one with htpasswd -nBC 10 "
+                + OneLine.brief(user.key()));
+      }
+    }
+    return users;
+  }
+
+  /** The problem with a hash's cost, or null. */
+  private static @Nullable String unusable(int cost) {
+    String problem =
+        cost < LEAST_COST || cost > GREATEST_COST
+            ? ", and bcrypt's are 4 to 31: no password fits it; make one with a cost of 10"
+            : cost > MAX_COST
+                ? ": a check would take too long; make one with a cost of 10, 14 at most"
+                : null;
+    return problem == null ? null : "the hash has a cost of " + cost + problem;
+  }
+
+  private static Map<String, String> headers(@Nullable WebConfigSection http) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    if (http == null) {
+      return headers;
+    }
+    http.allow(List.of("headers", "http2"), Map.of());
+    // The value makes no difference: clients that speak HTTP/2 also speak HTTP/1.1.
+    http.truth("http2");
+    WebConfigSection wanted = http.section("headers");
+    if (wanted == null) {
+      return headers;
+    }
+    wanted.allow(HEADERS.keySet().stream().sorted().toList(), Map.of());
+    for (Entry entry : wanted.entries()) {
+      List<String> allowed = HEADERS.get(entry.key());
+      String given = allowed == null ? null : wanted.text(entry.key());
+      String value = given == null ? "" : given;
+      if (allowed != null && !allowed.isEmpty() && !allowed.contains(value)) {
+        wanted.fault(entry, "is " + String.join(" or ", allowed) + ", in small letters");
+      } else if (value.chars().anyMatch(Character::isISOControl)) {
+        wanted.fault(entry, "is more than one line");
+      } else if (!value.isBlank()) {
+        headers.put(entry.key(), value);
+      }
+    }
+    return headers;
+  }
+
+  /** Accepts a rate limit only if it is switched off. */
+  private static void rateLimit(@Nullable WebConfigSection limit) {
+    if (limit == null) {
+      return;
+    }
+    limit.allow(List.of("interval", "burst"), Map.of());
+    String interval = limit.text("interval");
+    if (interval != null && !interval.equals("0") && !interval.equals("0s")) {
+      limit.fault(
+          "interval",
+          "is not accepted here: answers are made one at a time, for at most 128 connections;"
+              + " remove it");
+    }
+  }
+
+  private @Nullable NamedFile file(WebConfigSection tls, String key) {
+    String text = tls.text(key);
+    if (text == null || text.isEmpty()) {
+      return null;
+    }
+    if (text.chars().anyMatch(Character::isISOControl)) {
+      tls.fault(key, "is not a file name");
+      return null;
+    }
+    Path folder = file.toAbsolutePath().getParent();
+    Path path = folder == null ? Path.of(text) : folder.resolve(text);
+    return new NamedFile(path, tls.place(key));
+  }
+}

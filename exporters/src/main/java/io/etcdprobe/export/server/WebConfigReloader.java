@@ -1,0 +1,144 @@
+package io.etcdprobe.export.server;
+
+import io.etcdprobe.core.common.timing.NanoClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The web configuration and its files, reloaded when they change. For each client, the files are
+ * checked if the last check is more than a few seconds old. If they are invalid, the last valid
+ * content stays in use, and {@link #notices} has the reason.
+ */
+final class WebConfigReloader {
+
+  /** Time between two readings of the files. */
+  static final long CHECK_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /**
+   * A fault is reported from this many faulty readings in a row on. Certificate and key are written
+   * one after the other, so they may not match for a moment.
+   */
+  private static final int CHECKS_UNTIL_REPORTED = 2;
+
+  /**
+   * The content in use.
+   *
+   * @param tls null for plain HTTP
+   * @param users the users and their passwords
+   */
+  record State(WebConfig config, @Nullable TlsIdentity tls, Users users) {}
+
+  private final @Nullable Path file;
+  private final NanoClock clock;
+  private final InstantSource dayTime;
+  private final ReentrantLock checking = new ReentrantLock();
+
+  private volatile State state;
+  private volatile List<String> faults = List.of();
+  private volatile long checkedAt;
+
+  // Used only under the lock.
+  private WebFiles files;
+  private int failedChecks;
+
+  private WebConfigReloader(@Nullable Path file, NanoClock clock, InstantSource dayTime)
+      throws ListenException {
+    this.file = file;
+    this.clock = clock;
+    this.dayTime = dayTime;
+    this.checkedAt = clock.nanoTime();
+    WebConfigErrors faults = new WebConfigErrors(file == null ? Path.of("") : file);
+    this.files = file == null ? WebFiles.NONE : WebFiles.read(file, faults);
+    this.state = state(files, new Users(files.config().users()), faults);
+    faults.check();
+  }
+
+  static WebConfigReloader of(@Nullable Path file) throws ListenException {
+    return of(file, System::nanoTime, InstantSource.system());
+  }
+
+  /**
+   * Reads the files now and later, with the caller's clocks.
+   *
+   * @param clock for the time between two checks
+   * @param dayTime for the expiry of certificates
+   */
+  static WebConfigReloader of(@Nullable Path file, NanoClock clock, InstantSource dayTime)
+      throws ListenException {
+    return new WebConfigReloader(file, clock, dayTime);
+  }
+
+  private static State state(WebFiles files, Users users, WebConfigErrors faults) {
+    return new State(files.config(), TlsIdentity.of(files, faults), users);
+  }
+
+  /** The content in use; checks the files first if due. */
+  State now() {
+    Path path = file;
+    if (path != null && clock.nanoTime() - checkedAt >= CHECK_NANOS && checking.tryLock()) {
+      try {
+        if (clock.nanoTime() - checkedAt >= CHECK_NANOS) {
+          check(path);
+        }
+      } finally {
+        checking.unlock();
+      }
+    }
+    return state;
+  }
+
+  /** Problems with the files, one line each. */
+  List<String> notices() {
+    TlsIdentity tls = now().tls();
+    List<String> notices = new ArrayList<>(faults);
+    if (tls != null && tls.end().isBefore(dayTime.instant())) {
+      notices.add("the listener's certificate has expired at " + tls.end());
+    }
+    return notices;
+  }
+
+  private void check(Path path) {
+    List<String> found = List.of();
+    try {
+      check(path, new WebConfigErrors(path));
+    } catch (ListenException unusable) {
+      found =
+          unusable.faults().stream()
+              .map(fault -> fault + " (what was read before is still used)")
+              .toList();
+    }
+    failedChecks = found.isEmpty() ? 0 : failedChecks + 1;
+    faults = failedChecks < CHECKS_UNTIL_REPORTED ? List.of() : found;
+    checkedAt = clock.nanoTime();
+  }
+
+  private void check(Path path, WebConfigErrors wrong) throws ListenException {
+    WebFiles now = WebFiles.read(path, wrong);
+    if (now.equals(files)) {
+      wrong.check();
+      return;
+    }
+    // A renewed certificate does not require that every password is checked again.
+    boolean sameUsers = now.config().users().equals(files.config().users());
+    State next = state(now, sameUsers ? state.users() : new Users(now.config().users()), wrong);
+    wrong.check();
+    if ((next.tls() == null) != (state.tls() == null)) {
+      wrong.add(
+          (next.tls() == null ? "has no TLS any more" : "wants TLS now")
+              + ": restart etcd-probe to apply that");
+      wrong.check();
+    }
+    if (now.config().users().isEmpty() && !files.config().users().isEmpty()) {
+      // A truncated file must not disable authentication.
+      wrong.add("has no users any more: restart etcd-probe to apply that");
+      wrong.check();
+    }
+    state = next;
+    files = now;
+  }
+}

@@ -1,0 +1,114 @@
+package io.etcdprobe.export.server;
+
+import io.etcdprobe.export.server.WebConfig.NamedFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The contents of the web configuration and its files. Two readings are equal if all contents are,
+ * so a change is detected however a file was replaced.
+ */
+record WebFiles(
+    WebConfig config, @Nullable Held certificate, @Nullable Held key, @Nullable Held clientCa) {
+
+  static final WebFiles NONE = new WebFiles(WebConfig.NONE, null, null, null);
+
+  /** Largest file. All CAs of a system take some 200 KB. */
+  private static final int MAX_BYTES = 1 << 20;
+
+  /**
+   * A file and its bytes.
+   *
+   * @param text its bytes as Latin-1
+   */
+  record Held(NamedFile file, String text) {
+
+    /** Adds an error of this file. */
+    void fault(WebConfigErrors faults, String what) {
+      faults.addAt(file.place(), file.path() + " " + what);
+    }
+
+    /** The file without its content. */
+    @Override
+    public String toString() {
+      return file.path().toString();
+    }
+  }
+
+  /**
+   * Reads all files. A file that cannot be read is null.
+   *
+   * @param faults receives all errors
+   */
+  static WebFiles read(Path file, WebConfigErrors faults) {
+    byte[] bytes = bytes(file, file + ": ", "", faults);
+    if (bytes == null) {
+      return NONE;
+    }
+    WebConfig config;
+    try {
+      config =
+          WebConfigParser.parse(
+              file,
+              StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(),
+              faults);
+    } catch (CharacterCodingException binary) {
+      faults.add("is not UTF-8 text");
+      return NONE;
+    }
+    WebConfig.Tls tls = config.tls();
+    return tls == null
+        ? new WebFiles(config, null, null, null)
+        : new WebFiles(
+            config,
+            held(tls.certificate(), faults),
+            held(tls.key(), faults),
+            held(tls.clientCa(), faults));
+  }
+
+  private static @Nullable Held held(@Nullable NamedFile file, WebConfigErrors faults) {
+    byte[] bytes =
+        file == null ? null : bytes(file.path(), file.place(), file.path() + " ", faults);
+    return file == null || bytes == null
+        ? null
+        : new Held(file, new String(bytes, StandardCharsets.ISO_8859_1));
+  }
+
+  /**
+   * @param name the file's name in the error message, after the place
+   */
+  private static byte @Nullable [] bytes(
+      Path path, String place, String name, WebConfigErrors faults) {
+    String what;
+    try (InputStream in = Files.newInputStream(path)) {
+      byte[] bytes = in.readNBytes(MAX_BYTES);
+      if (bytes.length < MAX_BYTES) {
+        return bytes;
+      }
+      what = "is too long";
+    } catch (NoSuchFileException missing) {
+      faults.addMissing(place, name);
+      return null;
+    } catch (AccessDeniedException denied) {
+      what = "may not be read by this user";
+    } catch (IOException unreadable) {
+      what = "cannot be read (" + unreadable.getMessage() + ")";
+    }
+    faults.addAt(place, name + what);
+    return null;
+  }
+
+  /** The configuration without the files' content. */
+  @Override
+  public String toString() {
+    return config.toString();
+  }
+}

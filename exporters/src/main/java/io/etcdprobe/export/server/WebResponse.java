@@ -1,0 +1,67 @@
+package io.etcdprobe.export.server;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+
+/** An HTTP response. It is made in memory first, so that a slow client delays only itself. */
+final class WebResponse {
+
+  static final String HTML = "text/html; charset=utf-8";
+  static final String JSON = "application/json";
+  static final String PLAIN = "text/plain; charset=utf-8";
+
+  private final int status;
+  private final Map<String, String> headers;
+  private final byte[] body;
+
+  /**
+   * Keeps the map and the array; the caller must not change them afterwards.
+   *
+   * @param headers by name
+   */
+  WebResponse(int status, Map<String, String> headers, byte[] body) {
+    this.status = status;
+    this.headers = headers;
+    this.body = body;
+  }
+
+  static WebResponse of(int status, String type, String text) {
+    return of(status, type, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static WebResponse of(int status, String type, byte[] body) {
+    Map<String, String> headers = new HashMap<>();
+    headers.put("Content-Type", type);
+    return new WebResponse(status, headers, body);
+  }
+
+  /** A document on one line, for programs. */
+  static WebResponse json(String line) {
+    return of(SidecarPages.OK, JSON, line + "\n");
+  }
+
+  /** One line of text, for people and programs. */
+  static WebResponse plain(int status, String line) {
+    return of(status, PLAIN, line + "\n");
+  }
+
+  /** The same answer with one more header. */
+  WebResponse with(String header, String value) {
+    headers.put(header, value);
+    return this;
+  }
+
+  int status() {
+    return status;
+  }
+
+  Map<String, String> headers() {
+    return headers;
+  }
+
+  /** The array itself, not a copy. */
+  byte[] body() {
+    return body;
+  }
+}

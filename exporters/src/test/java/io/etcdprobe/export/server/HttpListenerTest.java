@@ -1,0 +1,427 @@
+package io.etcdprobe.export.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.SidecarReports;
+import io.etcdprobe.export.html.StatusPage;
+import io.etcdprobe.export.prometheus.SidecarMetrics;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HttpListenerTest {
+
+  private static HttpListener listener;
+
+  @BeforeAll
+  static void open() throws ListenException {
+    listener = Listeners.open(null, SidecarReports.critical());
+  }
+
+  @AfterAll
+  static void close() {
+    listener.close();
+  }
+
+  @Test
+  void shouldServeMetricsInTheFormThatIsAskedFor() throws Exception {
+    HttpResponse<String> plain = Listeners.get(listener, "/metrics");
+    HttpResponse<String> open =
+        Listeners.get(
+            listener, "/metrics", "Accept", "application/openmetrics-text; version=1.0.0");
+
+    assertThat(plain.statusCode()).isEqualTo(200);
+    assertThat(header(plain, "content-type")).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
+    assertThat(plain.body()).contains("etcd_probe_status{status=\"critical\",} 1.0\n");
+    assertThat(header(open, "content-type")).startsWith("application/openmetrics-text");
+    assertThat(open.body()).endsWith("# EOF\n");
+  }
+
+  @Test
+  void shouldServeOnlyTheMetricsThatAreNamed() throws Exception {
+    assertThat(
+            Listeners.get(listener, "/metrics?name%5B%5D=etcd_probe_cluster_term").body().lines())
+        .last()
+        .isEqualTo("etcd_probe_cluster_term 7.0");
+  }
+
+  @Test
+  void shouldServeAWholeHistogramByItsName() throws Exception {
+    String name = "etcd_probe_disk_fsync_duration_seconds";
+
+    String page = Listeners.get(listener, "/metrics?name%5B%5D=" + name).body();
+
+    assertThat(page).contains(name + "_bucket{", name + "_count ", name + "_sum ");
+    assertThat(page.lines()).allMatch(line -> line.contains(name));
+  }
+
+  @Test
+  void shouldTakeWhatCannotBeDecodedForTheNameOfNothing() throws Exception {
+    HttpResponse<String> several =
+        Listeners.get(listener, "/metrics?a&=&name%5B%5D=%25zz&name%5B%5D=etcd_probe_cluster_term");
+    assertThat(several.statusCode()).isEqualTo(200);
+    assertThat(several.body().lines()).last().isEqualTo("etcd_probe_cluster_term 7.0");
+    assertThat(Listeners.get(listener, "/metrics?name%5B%5D=nothing").body()).isEmpty();
+  }
+
+  @Test
+  void shouldCompressWhereItIsAskedTo() throws Exception {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<InputStream> response =
+          client.send(
+              Listeners.request(Listeners.url(listener, "/metrics"), "Accept-Encoding", "gzip")
+                  .build(),
+              HttpResponse.BodyHandlers.ofInputStream());
+      assertThat(response.headers().firstValue("content-encoding")).hasValue("gzip");
+      try (InputStream in = new GZIPInputStream(response.body())) {
+        assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+            .contains("etcd_probe_build_info{");
+      }
+    }
+  }
+
+  @Test
+  void shouldServeThePageWithNothingAllowedThatItDoesNotNeed() throws Exception {
+    HttpResponse<String> page = Listeners.get(listener, "/");
+
+    assertThat(page.statusCode()).isEqualTo(200);
+    assertThat(header(page, "content-type")).isEqualTo("text/html; charset=utf-8");
+    assertThat(header(page, "content-security-policy"))
+        .isEqualTo(StatusPage.CONTENT_SECURITY_POLICY);
+    assertThat(header(page, "x-content-type-options")).isEqualTo("nosniff");
+    assertThat(header(page, "cache-control")).isEqualTo("no-store");
+    assertThat(page.body()).startsWith("<!DOCTYPE html>").contains("beside <bdi>m2</bdi>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/api/v1/status, 200, etcd-probe/sidecar/v1",
+    "/api/v1/findings, 200, etcd-probe/findings/v1",
+    "/-/healthy, 200, lives",
+    "/-/ready, 200, ready",
+    "/metricsx, 404, no such page",
+    "/metrics/, 404, no such page",
+    "/favicon.ico, 404, no such page",
+    "/api/v1/, 404, no such page"
+  })
+  void shouldAnswerEachPathWithItsOwn(String path, int status, String text) throws Exception {
+    HttpResponse<String> response = Listeners.get(listener, path);
+
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.body()).contains(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST", "PUT", "DELETE", "OPTIONS", "TRACE"})
+  void shouldRefuseWhatIsNotAQuestion(String method) throws Exception {
+    String answer =
+        raw(
+            method
+                + " /metrics HTTP/1.1\r\n"
+                + "Host: x\r\n"
+                + "Content-Length: 0\r\n"
+                + "Connection: close\r\n\r\n");
+
+    assertThat(answer).startsWith("HTTP/1.1 405").containsIgnoringCase("\r\nAllow: GET, HEAD\r\n");
+  }
+
+  @Test
+  void shouldTellTheLengthAndSendNothingWhereOnlyTheHeadIsAskedFor() throws Exception {
+    String answer = raw("HEAD / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+
+    assertThat(answer).startsWith("HTTP/1.1 200").endsWith("\r\n\r\n").doesNotContain("<html");
+    assertThat(answer.toLowerCase(Locale.ROOT)).containsPattern("content-length: [1-9]\\d{3,}\r\n");
+  }
+
+  @Test
+  void shouldNotBeReadyBeforeTheFirstJudgement() throws Exception {
+    try (HttpListener early = Listeners.open(null, null)) {
+      assertThat(Listeners.get(early, "/-/ready").statusCode()).isEqualTo(503);
+      assertThat(Listeners.get(early, "/api/v1/status").statusCode()).isEqualTo(503);
+      assertThat(Listeners.get(early, "/-/healthy").statusCode()).isEqualTo(200);
+      assertThat(Listeners.get(early, "/metrics").statusCode()).isEqualTo(200);
+      assertThat(Listeners.get(early, "/").body()).contains("Not judged yet");
+    }
+  }
+
+  @Test
+  void shouldSayThatThePortIsTaken() {
+    int port = listener.address().getPort();
+
+    assertThatThrownBy(() -> start("127.0.0.1", port))
+        .isInstanceOf(ListenException.class)
+        .hasMessage(
+            "cannot listen on 127.0.0.1:"
+                + port
+                + ": the port is in use; find the program with ss -ltnp 'sport = :"
+                + port
+                + "'")
+        .as("a person has to choose another one")
+        .matches(taken -> !((ListenException) taken).passes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.1, cannot listen on 192.0.2.1:0: this machine has no such address",
+    "no-such-host.invalid, cannot listen on no-such-host.invalid:0: no such host is known"
+  })
+  void shouldSayThatTheAddressIsWrong(String host, String message) {
+    assertThatThrownBy(() -> start(host, 0))
+        .isInstanceOf(ListenException.class)
+        .hasMessage(message)
+        .as("at boot it may come")
+        .matches(missing -> ((ListenException) missing).passes());
+  }
+
+  @Test
+  void shouldAnswerWhileOthersAreSilentOrSlowAndSendThemAway() throws Exception {
+    List<Socket> others = new ArrayList<>();
+    try {
+      for (int i = 0; i < 100; i++) {
+        Socket other = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
+        other.setSoTimeout(12_000);
+        others.add(other);
+        if (i % 2 == 0) {
+          other.getOutputStream().write("GET /metrics HT".getBytes(StandardCharsets.US_ASCII));
+        }
+      }
+
+      long start = System.nanoTime();
+      HttpResponse<String> response = Listeners.get(listener, "/metrics");
+      Duration took = Duration.ofNanos(System.nanoTime() - start);
+
+      assertThat(response.statusCode()).isEqualTo(200);
+      assertThat(took).isLessThan(Duration.ofSeconds(3));
+      assertThat(platformThreads()).isLessThanOrEqualTo(3);
+      assertThat(others.get(0).getInputStream().read()).as("half a request").isEqualTo(-1);
+      assertThat(others.get(1).getInputStream().read()).as("silent").isEqualTo(-1);
+    } finally {
+      for (Socket other : others) {
+        other.close();
+      }
+    }
+  }
+
+  /** How many platform threads are ours; the two timers of the JDK do not count. */
+  private static long platformThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(
+            thread ->
+                thread.getName().startsWith("etcd-probe-http")
+                    || thread.getName().equals("HTTP-Dispatcher"))
+        .peek(thread -> assertThat(thread.isDaemon()).as(thread.getName()).isTrue())
+        .count();
+  }
+
+  @Test
+  void shouldBoundAFloodOfConnectionsAndSurviveIt() throws Exception {
+    try (HttpListener flooded = Listeners.open(null, SidecarReports.healthy())) {
+      List<Socket> flood = new ArrayList<>();
+      for (int i = 0; i < 200; i++) {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), flooded.address().getPort());
+        socket.setSoTimeout(2_000);
+        flood.add(socket);
+      }
+      assertThat(flood.getLast().getInputStream().read()).as("one too many").isEqualTo(-1);
+      for (Socket socket : flood) {
+        socket.close();
+      }
+      Listeners.await("an answer after the flood", () -> answers(flooded));
+    }
+  }
+
+  private static boolean answers(HttpListener listener) throws InterruptedException {
+    try {
+      return Listeners.get(listener, "/-/healthy").statusCode() == 200;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  @Test
+  void shouldAnswerWhileOthersDoNotReadTheirAnswers() throws Exception {
+    List<Socket> others = new ArrayList<>();
+    try {
+      byte[] requests =
+          "GET /api/v1/status HTTP/1.1\r\nHost: x\r\n\r\n"
+              .repeat(400)
+              .getBytes(StandardCharsets.US_ASCII);
+      for (int i = 0; i < 8; i++) {
+        Socket other = new Socket();
+        other.setReceiveBufferSize(4096);
+        other.connect(listener.address());
+        others.add(other);
+        other.getOutputStream().write(requests);
+      }
+
+      assertThat(Listeners.get(listener, "/metrics").statusCode()).isEqualTo(200);
+    } finally {
+      for (Socket other : others) {
+        other.close();
+      }
+    }
+  }
+
+  /** The number of idle connections holds for all tests of a process: the first server sets it. */
+  private static HttpListener limited(ServerLimits limits) throws ListenException {
+    return HttpListener.start(
+        new ListenOptions("127.0.0.1", 0, null),
+        WebConfigReloader.of(null),
+        new SidecarPages(
+            new SidecarMetrics(ElectionTiming.DEFAULT),
+            SidecarReports::healthy,
+            shown -> Heatmaps.day(),
+            () -> {}),
+        limits);
+  }
+
+  private static Socket saying(HttpListener listener, String text) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
+    socket.setSoTimeout(10_000);
+    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    return socket;
+  }
+
+  @Test
+  void shouldBreakOffTheOldestUnfinishedRequestForANewOne() throws Exception {
+    try (HttpListener small = limited(new ServerLimits(2, 32, 1 << 20));
+        Socket oldest = saying(small, "GET /metrics HT");
+        Socket newest = saying(small, "GET /metrics HT");
+        // It stays open: the server would take its end for one more request.
+        Socket whole = saying(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
+      assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+
+      assertThat(brokenOff(oldest)).as("the oldest").isTrue();
+      newest
+          .getOutputStream()
+          .write("TP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      assertThat(newest.getInputStream().read()).as("the newest").isEqualTo('H');
+    }
+  }
+
+  /** The connection is reset if the server closes it before it has read what was sent. */
+  private static boolean brokenOff(Socket socket) throws IOException {
+    try {
+      return socket.getInputStream().read() == -1;
+    } catch (SocketException reset) {
+      return true;
+    }
+  }
+
+  @Test
+  void shouldKeepOnlySoManyBytesOfAnswersThatNobodyReads() throws Exception {
+    try (HttpListener small = limited(new ServerLimits(8, 32, 1))) {
+      try (NeverReading _ = new NeverReading(small.address())) {
+        Listeners.await("a refusal", () -> Listeners.get(small, "/metrics").statusCode() == 503);
+      }
+      Listeners.await("an answer", () -> Listeners.get(small, "/metrics").statusCode() == 200);
+    }
+  }
+
+  /** A client that asks again and again and reads no answer. */
+  private static final class NeverReading implements AutoCloseable {
+
+    // The kernel takes some megabytes of answers before the server notices.
+    private static final byte[] REQUESTS =
+        "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(400).getBytes(StandardCharsets.US_ASCII);
+
+    private final InetSocketAddress server;
+    private volatile boolean ended;
+    private volatile Socket socket = new Socket();
+
+    NeverReading(InetSocketAddress server) {
+      this.server = server;
+      Thread.startVirtualThread(this::ask);
+    }
+
+    /** It is refused, too, and has to connect again, if another answer is being sent. */
+    private void ask() {
+      while (!ended) {
+        try (Socket next = new Socket()) {
+          socket = next;
+          next.setReceiveBufferSize(4096);
+          next.connect(server);
+          while (!ended) {
+            next.getOutputStream().write(REQUESTS);
+          }
+        } catch (IOException refused) {
+          // Once more, unless the test has ended.
+        }
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      ended = true;
+      socket.close();
+    }
+  }
+
+  @Test
+  void shouldRefuseHeadersWithoutEnd() throws Exception {
+    String answer = raw("GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n");
+
+    assertThat(answer).doesNotContain("200 OK");
+  }
+
+  @Test
+  void shouldNotAskForTheNamesOfItsClients() throws Exception {
+    InetAddress client = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+
+    assertThat(client.getHostName()).isEqualTo("127.0.0.1");
+    assertThat(InetAddress.getByName("localhost").isLoopbackAddress()).isTrue();
+  }
+
+  @Test
+  void shouldFreeThePortWhenClosed() throws Exception {
+    HttpListener first = Listeners.open(null, null);
+    int port = first.address().getPort();
+    first.close();
+
+    start("127.0.0.1", port).close();
+  }
+
+  private static HttpListener start(String host, int port) throws ListenException {
+    return HttpListener.start(
+        new ListenOptions(host, port, null),
+        new SidecarMetrics(ElectionTiming.DEFAULT),
+        () -> null,
+        shown -> Heatmaps.day(),
+        () -> {});
+  }
+
+  private static String raw(String request) throws IOException {
+    try (Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort())) {
+      socket.setSoTimeout(10_000);
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException reset) {
+      return String.valueOf(reset.getMessage());
+    }
+  }
+
+  private static String header(HttpResponse<String> response, String name) {
+    return response.headers().firstValue(name).orElse("");
+  }
+}

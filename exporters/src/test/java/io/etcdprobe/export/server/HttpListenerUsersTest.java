@@ -1,0 +1,325 @@
+package io.etcdprobe.export.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import io.etcdprobe.export.SidecarReports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HttpListenerUsersTest {
+
+  /** The lowest cost whose checks take long enough to be noticed. */
+  private static final int COST = 9;
+
+  /** A cost at which a check is quick, but slower than the requests of a flood. */
+  private static final int FLOOD_COST = 6;
+
+  /** A cost at which a check takes longer than many other clients need to connect. */
+  private static final int SLOW_COST = 12;
+
+  @TempDir private Path directory;
+  private Path webConfig;
+  private HttpListener listener;
+
+  @BeforeEach
+  void open() throws Exception {
+    webConfig =
+        Files.writeString(directory.resolve("web.yaml"), users("prometheus", "right", COST));
+    listener = Listeners.open(webConfig, SidecarReports.healthy());
+  }
+
+  @AfterEach
+  void close() {
+    listener.close();
+  }
+
+  private static String users(String name, String password, int cost) {
+    return "basic_auth_users:\n  '" + name + "': " + hash(password, cost) + "\n";
+  }
+
+  private static String hash(String password, int cost) {
+    return BCrypt.with(
+            BCrypt.Version.VERSION_2B,
+            new java.security.SecureRandom(),
+            LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2B))
+        .hashToString(cost, password.toCharArray());
+  }
+
+  /** Begins anew with a user whose hash has this cost. */
+  private void reopen(int cost, ServerLimits limits) throws Exception {
+    listener.close();
+    Files.writeString(webConfig, users("prometheus", "right", cost));
+    listener = Listeners.open(webConfig, SidecarReports.healthy(), limits);
+  }
+
+  private HttpResponse<String> ask(String path, String name, String password) throws Exception {
+    return Listeners.get(listener, path, "Authorization", basic(name, password));
+  }
+
+  private static String basic(String name, String password) {
+    String basicCredentials = name + ":" + password;
+    return "Basic "
+        + Base64.getEncoder().encodeToString(basicCredentials.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/metrics", "/", "/api/v1/status", "/-/healthy", "/-/ready", "/nowhere"})
+  void shouldTellNobodyAnythingWithoutAName(String path) throws Exception {
+    HttpResponse<String> refused = Listeners.get(listener, path);
+
+    assertThat(refused.statusCode()).isEqualTo(401);
+    assertThat(refused.headers().firstValue("www-authenticate"))
+        .get()
+        .asString()
+        .startsWith("Basic");
+    assertThat(refused.body()).isEqualTo("Name and password are needed.\n");
+  }
+
+  @Test
+  void shouldLetInWithTheRightPasswordOnly() throws Exception {
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).as("again").isEqualTo(200);
+    assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
+    assertThat(ask("/metrics", "prometheus", "").statusCode()).isEqualTo(401);
+    assertThat(ask("/metrics", "prometheus", "right\u0000x").statusCode()).isEqualTo(401);
+    assertThat(ask("/metrics", "nobody", "right").statusCode()).isEqualTo(401);
+    assertThat(ask("/metrics", "", "").statusCode()).isEqualTo(401);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Basic", "Basic !!!", "Bearer abc", "Basic cHJvbWV0aGV1cw==", "x"})
+  void shouldRefuseAClaimThatIsNone(String basicCredentials) throws Exception {
+    assertThat(Listeners.get(listener, "/metrics", "Authorization", basicCredentials).statusCode())
+        .isEqualTo(401);
+  }
+
+  @Test
+  void shouldTakeAsLongForAnUnknownNameAsForAWrongPasswordAndNoTimeForOneThatIsKnown()
+      throws Exception {
+    long known = Long.MAX_VALUE;
+    long wrong = Long.MAX_VALUE;
+    long unknown = Long.MAX_VALUE;
+    // In turns, and the quickest of each: other work on the machine only adds time. So a busy
+    // machine gets more rounds.
+    for (int round = 0; round < 6 || (round < 60 && !alike(wrong, unknown)); round++) {
+      known = Math.min(known, nanos("prometheus", "right"));
+      wrong = Math.min(wrong, nanos("prometheus", "wrong" + round));
+      unknown = Math.min(unknown, nanos("nobody", "wrong" + round));
+    }
+
+    assertThat(unknown).isBetween(wrong / 2, wrong * 2);
+    assertThat(known).isLessThan(wrong / 2);
+  }
+
+  private static boolean alike(long one, long other) {
+    return Math.max(one, other) / 2 < Math.min(one, other);
+  }
+
+  private long nanos(String name, String password) throws Exception {
+    long start = System.nanoTime();
+    ask("/-/healthy", name, password);
+    return System.nanoTime() - start;
+  }
+
+  /** Clients that ask with wrong passwords, a new one each time, until this object is closed. */
+  private final class Flood implements AutoCloseable {
+
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final LongAdder asked = new LongAdder();
+    private final Set<Integer> answers = ConcurrentHashMap.newKeySet();
+
+    Flood(int many) {
+      for (int i = 0; i < many; i++) {
+        int client = i;
+        clients.submit(() -> ask(client));
+      }
+    }
+
+    private Void ask(int client) throws InterruptedException {
+      for (int i = 0; !clients.isShutdown(); i++) {
+        String name = client % 2 == 0 ? "prometheus" : "nobody";
+        asked.increment();
+        try {
+          answers.add(
+              http.send(
+                      Listeners.request(
+                              Listeners.url(listener, "/metrics"),
+                              "Authorization",
+                              basic(name, "wrong " + client + " " + i))
+                          .timeout(Duration.ofMinutes(1))
+                          .build(),
+                      HttpResponse.BodyHandlers.discarding())
+                  .statusCode());
+        } catch (IOException turnedAway) {
+          // The client tries again, as such clients do.
+        }
+      }
+      return null;
+    }
+
+    @Override
+    public void close() {
+      clients.shutdownNow();
+      http.shutdownNow();
+      clients.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {45, 100})
+  void shouldKeepOutNobodyWithARightPasswordWhileManyAskWithWrongOnes(int many) throws Exception {
+    // A hundred checks before its own take a second, so even a busy machine is in time.
+    reopen(FLOOD_COST, HttpListener.limits());
+    try (Flood flood = new Flood(many)) {
+      Listeners.await("the flood", () -> flood.asked.sum() > many && flood.answers.contains(401));
+
+      assertThat(ask("/metrics", "prometheus", "right").statusCode())
+          .as("a right password that nobody asked with before")
+          .isEqualTo(200);
+      long before = flood.asked.sum();
+      assertThat(ask("/metrics", "prometheus", "right").statusCode()).as("again").isEqualTo(200);
+      Listeners.await("more of the flood", () -> flood.asked.sum() > before);
+
+      assertThat(flood.answers).isSubsetOf(401, 503);
+    }
+  }
+
+  @Test
+  void shouldFinishTheCheckOfAPasswordThoughMoreClientsComeThanItServesAtATime() throws Exception {
+    reopen(SLOW_COST, new ServerLimits(8, 32, 1 << 20));
+    List<Socket> others = new ArrayList<>();
+    try (ExecutorService client = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<HttpResponse<String>> first =
+          client.submit(() -> ask("/metrics", "prometheus", "right"));
+      Listeners.await("its check", () -> first.isDone() || checking());
+
+      for (int i = 0; i < 30; i++) {
+        Socket other = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
+        others.add(other);
+        String request =
+            "GET /metrics HTTP/1.1\r\nHost: x\r\nAuthorization: "
+                + basic("prometheus", "wrong " + i)
+                + "\r\n\r\n";
+        other.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      }
+
+      assertThat(first.get().statusCode()).isEqualTo(200);
+    } finally {
+      for (Socket other : others) {
+        other.close();
+      }
+    }
+  }
+
+  /** Whether a password is being checked. */
+  private static boolean checking() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals(Users.class.getName())
+                    && frame.getMethodName().equals("check"));
+  }
+
+  @Test
+  void shouldForgetNoRightPasswordWhenSomethingElseInTheFileChanges() throws Exception {
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
+    assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
+    String text = Files.readString(webConfig);
+
+    Files.writeString(
+        webConfig, text + "http_server_config: {headers: {X-Frame-Options: sameorigin}}\n");
+    Listeners.await(
+        "the new header",
+        () ->
+            ask("/metrics", "prometheus", "right")
+                .headers()
+                .firstValue("X-Frame-Options")
+                .equals(Optional.of("sameorigin")));
+
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
+    assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldFollowTheFileAndForgetAPasswordThatWasRight() throws Exception {
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
+
+    Files.writeString(webConfig, users("prometheus", "changed", 4));
+    Listeners.await(
+        "the new password", () -> ask("/metrics", "prometheus", "changed").statusCode() == 200);
+
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldKeepWhatHeldWhenTheFileBreaksAndSaySo() throws Exception {
+    Files.writeString(webConfig, "basic_auth_user: {}\n");
+
+    Listeners.await("a notice", () -> !listener.notices().isEmpty());
+
+    assertThat(listener.notices())
+        .singleElement()
+        .asString()
+        .contains("web.yaml", "did you mean 'basic_auth_users'?", "still used");
+    assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
+    assertThat(Listeners.get(listener, "/metrics").statusCode()).isEqualTo(401);
+
+    Files.writeString(webConfig, users("prometheus", "right", COST));
+    Listeners.await("its end", () -> listener.notices().isEmpty());
+  }
+
+  @Test
+  void shouldTakeNamesAndPasswordsOfAnyLetters() throws Exception {
+    String password = "pässwörd:with colon";
+    Files.writeString(webConfig, users("Zoë", password, 4));
+
+    Listeners.await("the new user", () -> ask("/metrics", "Zoë", password).statusCode() == 200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2a", "2b", "2y"})
+  void shouldTakeHashesOfAllToolsThatMakeThem(String version) throws Exception {
+    Files.writeString(
+        webConfig, users("tool", "made by " + version, 4).replace("$2b$", "$" + version + "$"));
+
+    Listeners.await(
+        "the new user", () -> ask("/metrics", "tool", "made by " + version).statusCode() == 200);
+    assertThat(ask("/metrics", "tool", "made by nobody").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldTakeAPasswordLongerThanBcryptLooksAt() throws Exception {
+    String password = "a".repeat(100);
+    Files.writeString(webConfig, users("long", password, 4));
+
+    Listeners.await("the new user", () -> ask("/metrics", "long", password).statusCode() == 200);
+  }
+}

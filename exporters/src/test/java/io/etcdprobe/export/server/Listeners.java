@@ -1,0 +1,84 @@
+package io.etcdprobe.export.server;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.prometheus.SidecarMetrics;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A listener that serves a given report, and ways to ask it. */
+public final class Listeners {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+  /** Sixty times as fast as the real clock, so files are read again every 50 ms. */
+  private static final NanoClock FAST = () -> 60 * System.nanoTime();
+
+  private Listeners() {}
+
+  /** Listens on a free port. */
+  public static HttpListener open(@Nullable Path webConfig, @Nullable SidecarReport report)
+      throws ListenException {
+    return open(webConfig, report, HttpListener.limits());
+  }
+
+  /** Listens on a free port, with these limits. */
+  static HttpListener open(
+      @Nullable Path webConfig, @Nullable SidecarReport report, ServerLimits limits)
+      throws ListenException {
+    SidecarMetrics metrics = new SidecarMetrics(ElectionTiming.DEFAULT);
+    if (report != null) {
+      metrics.update(report);
+    }
+    ListenOptions options = new ListenOptions("127.0.0.1", 0, webConfig);
+    return HttpListener.start(
+        options,
+        WebConfigReloader.of(webConfig, FAST, InstantSource.system()),
+        new SidecarPages(metrics, () -> report, shown -> Heatmaps.day(), () -> {}),
+        limits);
+  }
+
+  public static String url(HttpListener listener, String path) {
+    return "http://127.0.0.1:" + listener.address().getPort() + path;
+  }
+
+  static HttpResponse<String> get(HttpListener listener, String path, String... headers)
+      throws IOException, InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.send(
+          request(url(listener, path), headers).build(), HttpResponse.BodyHandlers.ofString());
+    }
+  }
+
+  static HttpRequest.Builder request(String url, String... headers) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE);
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    return request;
+  }
+
+  /** Waits until the result is as expected, for at most 40 seconds. */
+  static void await(String what, Callable<Boolean> expected) throws Exception {
+    long begun = System.nanoTime();
+    while (!expected.call()) {
+      long waited = System.nanoTime() - begun;
+      if (waited > PATIENCE.toNanos()) {
+        throw new AssertionError("not within 40 seconds: " + what);
+      }
+      // A look is often a request, and the answer is to come from the same processors.
+      LockSupport.parkNanos(Math.clamp(waited / 10, 1_000_000, 100_000_000));
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.etcdprobe.fsync.host.facts;
+
+import io.etcdprobe.core.disk.TargetWarning;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Finds arrays of md(4) under a device that are slower for now, as they are checked or rebuilt. */
+final class RaidState {
+
+  /** What md/sync_action has while an array reads or writes all of its disks. */
+  private static final Set<String> BUSY = Set.of("resync", "recover", "reshape", "repair", "check");
+
+  private RaidState() {}
+
+  /**
+   * Notes about the arrays.
+   *
+   * @param device a directory of /sys/class/block
+   */
+  static List<TargetWarning> of(Path device) {
+    List<TargetWarning> notes = new ArrayList<>();
+    collect(device, notes);
+    return notes;
+  }
+
+  private static void collect(Path device, List<TargetWarning> notes) {
+    String name = String.valueOf(device.getFileName());
+    String action = SmallFile.text(device.resolve("md/sync_action"));
+    Long missing = SmallFile.number(device.resolve("md/degraded"));
+    if (action != null && BUSY.contains(action)) {
+      notes.add(
+          note(
+              name
+                  + " is busy with all of its disks ("
+                  + action
+                  + "), which makes writes slower: measure again when that is over, see"
+                  + " /proc/mdstat"));
+    } else if (missing != null && missing > 0) {
+      notes.add(note(name + " lacks " + missing + " of its disks: replace them, see /proc/mdstat"));
+    }
+    Path slaves = device.resolve("slaves");
+    if (Files.isDirectory(slaves)) {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(slaves)) {
+        for (Path child : children) {
+          Path disk = child.toRealPath();
+          collect(Files.exists(disk.resolve("partition")) ? disk.resolveSibling("") : disk, notes);
+        }
+      } catch (IOException | DirectoryIteratorException gone) {
+        return;
+      }
+    }
+  }
+
+  private static TargetWarning note(String text) {
+    return new TargetWarning("raid", text, false);
+  }
+}

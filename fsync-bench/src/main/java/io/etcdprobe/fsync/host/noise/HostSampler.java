@@ -1,0 +1,234 @@
+package io.etcdprobe.fsync.host.noise;
+
+import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
+import io.etcdprobe.core.disk.HostNoise.OtherWriter;
+import io.etcdprobe.core.disk.HostNoise.Pressure;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the host's figures at the start and end of the measured period, and steal time every 200 ms
+ * in between. A figure that the kernel does not offer stays null. Only the sampler's thread and the
+ * thread that finishes it read, never the measuring thread.
+ */
+final class HostSampler implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofMillis(200);
+
+  /** Shortest interval with enough ticks for a steal ratio. */
+  private static final Duration SHORTEST = Duration.ofMillis(50);
+
+  /** If more than this part of an interval was stolen from a processor, that explains a pause. */
+  private static final double STOLEN = 0.5;
+
+  /** Shortest and longest time between two readings of other processes. */
+  private static final long WRITERS_NANOS = 1_000_000_000;
+
+  private static final long WRITERS_LONGEST_NANOS = 5_000_000_000L;
+
+  /**
+   * With many processes, readings are rarer: they take at most a fiftieth of a processor's time.
+   */
+  private static final int WRITERS_PART = 50;
+
+  private final Path proc;
+  private final @Nullable Path deviceStat;
+  private final PauseLog steal;
+  private final ThrottleLog throttling;
+  private final OtherWriters writers;
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("host-sampler").unstarted(this::run);
+  private volatile boolean beginRequested;
+  private volatile boolean stopped;
+  private volatile @Nullable Reading first;
+  private @Nullable CpuTimes sampled;
+  private @Nullable CpuTimes taken;
+  private long sampledAt;
+
+  /** All figures of one moment. */
+  private record Reading(
+      long nanoTime,
+      @Nullable CpuTimes cpu,
+      @Nullable PressureTotals cpuPressure,
+      @Nullable PressureTotals ioPressure,
+      @Nullable PressureTotals memoryPressure,
+      @Nullable DeviceStat device) {}
+
+  /** The figures of the period. */
+  record Account(
+      @Nullable Double stealRatio,
+      @Nullable Pressure pressure,
+      @Nullable DeviceActivity device,
+      List<OtherWriter> writers) {}
+
+  /**
+   * @param deviceStat the device's stat file, null if there is no device
+   * @param writers read by the sampler's thread
+   */
+  HostSampler(
+      Path proc,
+      @Nullable Path deviceStat,
+      PauseLog steal,
+      ThrottleLog throttling,
+      OtherWriters writers) {
+    this.proc = proc;
+    this.deviceStat = deviceStat;
+    this.steal = steal;
+    this.throttling = throttling;
+    this.writers = writers;
+    Reading now = read();
+    this.first = now;
+    this.sampled = now.cpu;
+    this.taken = now.cpu;
+    this.sampledAt = now.nanoTime;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Begins the period anew at the sampler's next turn, which comes at once. */
+  void begin() {
+    takeStealRatio();
+    beginRequested = true;
+    LockSupport.unpark(thread);
+  }
+
+  private void run() {
+    long due = System.nanoTime();
+    while (!stopped) {
+      LockSupport.parkNanos(this, INTERVAL.toNanos());
+      if (beginRequested) {
+        beginRequested = false;
+        first = read();
+        writers.begin(System.nanoTime());
+      }
+      sample();
+      long now = System.nanoTime();
+      if (now - due >= 0) {
+        long before = processorNanos();
+        writers.read(now);
+        long took = processorNanos() - before;
+        due = now + Math.clamp(WRITERS_PART * took, WRITERS_NANOS, WRITERS_LONGEST_NANOS);
+      }
+    }
+  }
+
+  /** This thread's time on a processor. The clock would count the time in which it had to wait. */
+  private static long processorNanos() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  }
+
+  /**
+   * Samples steal time and throttling. The steal's position within the interval is unknown, so the
+   * whole interval counts as stolen if more than half of it was, else nothing.
+   */
+  private synchronized void sample() {
+    CpuTimes now = cpu();
+    long time = System.nanoTime();
+    if (time - sampledAt < SHORTEST.toNanos()) {
+      return;
+    }
+    if (sampled != null && now != null && now.worstStealRatioSince(sampled) > STOLEN) {
+      steal.add(sampledAt, time);
+    }
+    throttling.sample(sampledAt, time);
+    sampled = now;
+    sampledAt = time;
+  }
+
+  /** Samples at once if the time up to {@code nanoTime} has not been sampled yet. */
+  synchronized void catchUp(long nanoTime) {
+    if (!stopped && nanoTime - sampledAt > 0) {
+      sample();
+    }
+  }
+
+  /** The steal between the latest samples before the last call and before this one. */
+  synchronized @Nullable Double takeStealRatio() {
+    CpuTimes before = taken;
+    taken = sampled;
+    return taken == null || before == null ? null : (Double) taken.stealRatioSince(before);
+  }
+
+  /**
+   * Ends the sampler and returns the figures of the period.
+   *
+   * @param stalls the times of stalls, which are compared with those at which others wrote
+   */
+  Account finish(String deviceName, long ownBytes, List<OtherWriters.Span> stalls) {
+    close();
+    Reading last = read();
+    // The period ended before the sampler's next turn, so it began just now.
+    Reading begun = first == null || beginRequested ? last : first;
+    long nanos = last.nanoTime - begun.nanoTime;
+    DeviceActivity device =
+        last.device == null || begun.device == null
+            ? null
+            : last.device.since(begun.device, deviceName, nanos, ownBytes);
+    if (beginRequested) {
+      writers.begin(last.nanoTime);
+    } else {
+      writers.read(last.nanoTime);
+    }
+    return new Account(
+        last.cpu == null || begun.cpu == null ? null : last.cpu.stealRatioSince(begun.cpu),
+        pressure(begun, last, nanos),
+        device,
+        writers.since(device == null ? Long.MAX_VALUE : device.othersWrittenBytes(), stalls));
+  }
+
+  private static @Nullable Pressure pressure(Reading begun, Reading last, long nanos) {
+    if (last.cpuPressure == null
+        || begun.cpuPressure == null
+        || last.ioPressure == null
+        || begun.ioPressure == null
+        || last.memoryPressure == null
+        || begun.memoryPressure == null) {
+      return null;
+    }
+    return new Pressure(
+        last.cpuPressure.someSince(begun.cpuPressure, nanos),
+        last.ioPressure.someSince(begun.ioPressure, nanos),
+        last.ioPressure.fullSince(begun.ioPressure, nanos),
+        last.memoryPressure.someSince(begun.memoryPressure, nanos),
+        last.memoryPressure.fullSince(begun.memoryPressure, nanos));
+  }
+
+  private Reading read() {
+    String device = deviceStat == null ? null : SmallFile.text(deviceStat);
+    return new Reading(
+        System.nanoTime(),
+        cpu(),
+        pressureOf("cpu"),
+        pressureOf("io"),
+        pressureOf("memory"),
+        device == null ? null : DeviceStat.parse(device));
+  }
+
+  private @Nullable CpuTimes cpu() {
+    String stat = SmallFile.text(proc.resolve("stat"));
+    return stat == null ? null : CpuTimes.parse(stat);
+  }
+
+  private @Nullable PressureTotals pressureOf(String resource) {
+    String pressure = SmallFile.text(proc.resolve("pressure").resolve(resource));
+    return pressure == null ? null : PressureTotals.parse(pressure);
+  }
+
+  @Override
+  public void close() {
+    stopped = true;
+    LockSupport.unpark(thread);
+    try {
+      thread.join(Duration.ofSeconds(5));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

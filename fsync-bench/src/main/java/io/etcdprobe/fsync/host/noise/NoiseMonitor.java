@@ -1,0 +1,188 @@
+package io.etcdprobe.fsync.host.noise;
+
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records disturbances during a disk measurement that could be mistaken for a slow disk. Call
+ * {@link #start}, then {@link #beginMeasuring} at the end of the warm-up, then {@link #originOf}
+ * and {@link #finish} after the last operation.
+ */
+public final class NoiseMonitor implements AutoCloseable {
+
+  private final PauseLog ownPauses = new PauseLog(4096);
+  private final PauseLog hiccups = new PauseLog(1 << 16);
+  private final PauseLog steal = new PauseLog(1 << 16);
+  private final StallAttribution attribution = new StallAttribution(ownPauses, hiccups, steal);
+  private final HiccupMeter meter = new HiccupMeter(hiccups);
+  private final GcLog gc = new GcLog(ownPauses);
+  private final ThrottleLog throttling;
+  private final HostSampler host;
+  private final String deviceName;
+  private final long stallNanos;
+  private final Path proc;
+
+  private NoiseMonitor(
+      TargetFacts.@Nullable BlockDevice device, long stallNanos, Path proc, Path sys) {
+    this.proc = proc;
+    this.stallNanos = stallNanos;
+    deviceName = device == null ? "" : device.name();
+    throttling = new ThrottleLog(proc, sys.resolve("fs/cgroup"), ownPauses);
+    host =
+        new HostSampler(
+            proc,
+            device == null ? null : sys.resolve("class/block").resolve(deviceName).resolve("stat"),
+            steal,
+            throttling,
+            writers(device, proc, sys));
+  }
+
+  private static OtherWriters writers(
+      TargetFacts.@Nullable BlockDevice device, Path proc, Path sys) {
+    Disks disks = new Disks(proc, sys);
+    Set<String> measured = device == null ? Set.of() : disks.under(device.name());
+    return new OtherWriters(
+        proc,
+        ProcessHandle.current().pid(),
+        measured.isEmpty() ? null : new OpenFiles(proc, disks, measured));
+  }
+
+  /**
+   * Starts watching.
+   *
+   * @param stallNanos length from which an operation is a stall, to be compared with other
+   *     processes' writes
+   */
+  public static NoiseMonitor start(TargetFacts target, long stallNanos) {
+    return start(target, stallNanos, Path.of("/proc"), Path.of("/sys"));
+  }
+
+  /** Starts watching only this process and the processors, for any kind of target. */
+  public static NoiseMonitor startWithoutDevice() {
+    return started(new NoiseMonitor(null, Long.MAX_VALUE, Path.of("/proc"), Path.of("/sys")));
+  }
+
+  static NoiseMonitor start(TargetFacts target, long stallNanos, Path proc, Path sys) {
+    return started(new NoiseMonitor(target.device(), stallNanos, proc, sys));
+  }
+
+  private static NoiseMonitor started(NoiseMonitor monitor) {
+    monitor.meter.start();
+    monitor.host.start();
+    monitor.gc.begin();
+    return monitor;
+  }
+
+  /** Discards the figures so far. Fast, as the measured time begins right after. */
+  public void beginMeasuring() {
+    meter.reset();
+    host.begin();
+    gc.begin();
+    throttling.begin();
+  }
+
+  /**
+   * The largest part of the measured time until now in which this process can have stood still,
+   * because its control group had used up its processor time; 0 to 1.
+   */
+  public double throttledRatio() {
+    return throttling.ratio();
+  }
+
+  /** The same of the time before the measured time. */
+  public double throttledRatioBefore() {
+    return throttling.ratioBefore();
+  }
+
+  /**
+   * Ends monitoring and returns the figures of the measured time.
+   *
+   * @param ownWrittenBytes bytes that we wrote in it
+   * @param runDelayNanos how long the measuring thread had no processor, -1 if unknown
+   * @param slowest the slowest operations
+   * @param outlierNanos length from which an operation is an outlier
+   */
+  public HostNoise finish(
+      long ownWrittenBytes, long runDelayNanos, SlowestOperations slowest, long outlierNanos) {
+    List<OtherWriters.Span> stalls = new ArrayList<>();
+    slowest.visit(
+        (start, nanos) -> {
+          if (nanos >= stallNanos) {
+            stalls.add(new OtherWriters.Span(start, start + nanos));
+          }
+        });
+    HostSampler.Account account = host.finish(deviceName, ownWrittenBytes, stalls);
+    LatencyProfile late = meter.finish();
+    return new HostNoise(
+        kernel(),
+        Runtime.getRuntime().availableProcessors(),
+        late,
+        gc.count(),
+        gc.nanos(),
+        runDelayNanos < 0 ? null : runDelayNanos,
+        account.stealRatio(),
+        account.pressure(),
+        account.device(),
+        account.writers(),
+        outliers(slowest, outlierNanos));
+  }
+
+  private HostNoise.Outliers outliers(SlowestOperations slowest, long outlierNanos) {
+    long[] counts = new long[3];
+    slowest.visit(
+        (start, nanos) -> {
+          if (nanos >= outlierNanos) {
+            counts[0]++;
+            switch (originOf(start, start + nanos)) {
+              case PROBE -> counts[1]++;
+              case HOST -> counts[2]++;
+              case DISK -> {}
+            }
+          }
+        });
+    return new HostNoise.Outliers(outlierNanos, counts[0], counts[1], counts[2]);
+  }
+
+  /**
+   * The longest wake-up delay of a sleeping thread since a nanoTime tick, nanoseconds; 0 if always
+   * below a millisecond.
+   */
+  public long longestHiccupSince(long nanoTime) {
+    return hiccups.longestSince(nanoTime);
+  }
+
+  /**
+   * The ratio of steal time since the last call or the start, 0 to 1; null if unavailable. At most
+   * 0.2 s old.
+   */
+  public @Nullable Double takeStealRatio() {
+    return host.takeStealRatio();
+  }
+
+  /** Returns the origin of a stall between two nanoTime ticks. */
+  public StallOrigin originOf(long startNanos, long endNanos) {
+    host.catchUp(endNanos);
+    return attribution.originOf(startNanos, endNanos);
+  }
+
+  private String kernel() {
+    String release = SmallFile.text(proc.resolve("sys/kernel/osrelease"));
+    return release == null ? System.getProperty("os.version", "unknown") : release.strip();
+  }
+
+  @Override
+  public void close() {
+    meter.close();
+    host.close();
+    gc.close();
+  }
+}

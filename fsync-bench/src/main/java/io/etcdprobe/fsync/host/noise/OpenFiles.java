@@ -1,0 +1,355 @@
+package io.etcdprobe.fsync.host.noise;
+
+import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a process's open files, and whether they are on the measured disk. Reads only /proc, never
+ * the file systems themselves, as one may hang.
+ *
+ * <p>Any user can open any number of files, so time and memory are limited for each process and for
+ * each reading. Ask for the most important processes first.
+ */
+public final class OpenFiles {
+
+  /** More file systems than a machine has at a time; containers bring new ones. */
+  private static final int MOST_MOUNTS = 1000;
+
+  /** Limits the files that one reading returns. Callers keep about 100 bytes of each. */
+  public static final int FILES_PER_READING = 8192;
+
+  private static final int FILES_PER_PROCESS = 2048;
+
+  /** These include sockets and pipes, which cost one system call each and no memory. */
+  private static final int DESCRIPTORS_PER_PROCESS = 16_384;
+
+  private static final int DESCRIPTORS_PER_READING = 32_768;
+
+  /** Enough for the host's mounts on a node with several hundred containers. */
+  private static final int MOUNT_BYTES_PER_PROCESS = 1 << 20;
+
+  private static final int MOUNT_BYTES_PER_READING = 16 << 20;
+
+  /** Position, flags and mount come first in fdinfo. A list of locks may follow. */
+  private static final int INFO_BYTES = 128;
+
+  /** Limits the text in the cache of mounts, in characters. */
+  private static final int KNOWN_CHARS = 512 << 10;
+
+  /** The last descriptor of the standard streams. These may be logs without writes. */
+  private static final int STANDARD = 2;
+
+  private static final String DEVICES = "/dev/";
+  private static final Path ANYWHERE = Path.of("/");
+
+  /**
+   * File systems without storage (/proc/filesystems, and those of LXCFS and the desktops in FUSE).
+   * Any other may have some: a pool of ZFS is mounted from a name, as these are.
+   */
+  private static final Set<String> WITHOUT_STORAGE =
+      Set.of(
+          "autofs",
+          "binder",
+          "binfmt_misc",
+          "bpf",
+          "cgroup",
+          "cgroup2",
+          "configfs",
+          "cpuset",
+          "debugfs",
+          "devpts",
+          "devtmpfs",
+          "efivarfs",
+          "fuse.gvfsd-fuse",
+          "fuse.lxcfs",
+          "fuse.portal",
+          "fusectl",
+          "hugetlbfs",
+          "mqueue",
+          "nfsd",
+          "nsfs",
+          "proc",
+          "pstore",
+          "ramfs",
+          "resctrl",
+          "rootfs",
+          "rpc_pipefs",
+          "securityfs",
+          "selinuxfs",
+          "smackfs",
+          "sysfs",
+          "tmpfs",
+          "tracefs");
+
+  /** open(2), octal: the bits of the access mode, and O_APPEND. */
+  private static final long ACCESS = 3;
+
+  private static final long APPEND = 02000;
+
+  /** What a process does with a file. */
+  public enum Access {
+    READ(1),
+    WRITE(0);
+
+    /** The access mode that excludes it: O_WRONLY, O_RDONLY. */
+    private final long excluding;
+
+    Access(long excluding) {
+      this.excluding = excluding;
+    }
+  }
+
+  /**
+   * An open file.
+   *
+   * @param here whether it lies on the measured disk
+   * @param position where the next write(2) goes; pwrite(2) does not move it
+   * @param appends whether each write goes to the end of the file
+   */
+  public record OpenFile(boolean here, long position, boolean appends) {}
+
+  private final Path proc;
+  private final Disks disks;
+  private final Set<String> measured;
+  private final Map<Mount, Set<String>> known = new HashMap<>();
+  private int knownChars;
+  private int filesLeft = FILES_PER_READING;
+  private int descriptorsLeft = DESCRIPTORS_PER_READING;
+  private int mountBytesLeft = MOUNT_BYTES_PER_READING;
+  private boolean skipped;
+
+  /**
+   * @param measured the disks under the measured directory
+   */
+  public OpenFiles(Path proc, Disks disks, Set<String> measured) {
+    this.proc = proc;
+    this.disks = disks;
+    this.measured = measured;
+  }
+
+  /** Starts a reading of the processes. Renews the limits and forgets the mounts. */
+  public void refresh() {
+    disks.refresh();
+    filesLeft = FILES_PER_READING;
+    descriptorsLeft = DESCRIPTORS_PER_READING;
+    mountBytesLeft = MOUNT_BYTES_PER_READING;
+    skipped = false;
+  }
+
+  /** Returns whether this reading has skipped a process because of a limit. */
+  public boolean skipped() {
+    return skipped;
+  }
+
+  /**
+   * Returns the files by their descriptors, or null if a limit was reached. Files without storage,
+   * such as pipes, are left out.
+   *
+   * @param access only files that are open for this
+   */
+  public @Nullable Map<Integer, OpenFile> of(int pid, Access access) {
+    Path process = proc.resolve(Integer.toString(pid));
+    Map<Integer, OpenFile> files = new HashMap<>();
+    String mounts = filesLeft > 0 && descriptorsLeft > 0 ? mounts(process) : null;
+    if (mounts == null) {
+      skipped = true;
+      return null;
+    }
+    Map<Long, Optional<Mount>> parsed = new HashMap<>();
+    int listed = 0;
+    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(process.resolve("fdinfo"))) {
+      for (Path descriptor : descriptors) {
+        if (++listed > DESCRIPTORS_PER_PROCESS || --descriptorsLeft < 0) {
+          skipped = true;
+          return null;
+        }
+        String name = String.valueOf(descriptor.getFileName());
+        String link = link(process.resolve("fd").resolve(name));
+        // The fdinfo of epoll and inotify has a line for each watched file.
+        boolean anonymous = !link.isEmpty() && !link.startsWith("/");
+        String info = anonymous ? null : SmallFile.head(descriptor, INFO_BYTES);
+        long flags = info == null ? 0 : field(info, "flags:", 8);
+        if (info == null || (flags & ACCESS) == access.excluding) {
+          continue;
+        }
+        Optional<Mount> mount =
+            parsed.computeIfAbsent(
+                field(info, "mnt_id:", 10), id -> Optional.ofNullable(mount(mounts, id)));
+        Set<String> on = disksOf(mount.orElse(null), link);
+        if (on != null) {
+          files.put(
+              Integer.valueOf(name),
+              new OpenFile(
+                  !Collections.disjoint(on, measured),
+                  field(info, "pos:", 10),
+                  (flags & APPEND) != 0));
+        }
+        if (files.size() > Math.min(FILES_PER_PROCESS, filesLeft)) {
+          skipped = true;
+          return null;
+        }
+      }
+    } catch (IOException | DirectoryIteratorException | NumberFormatException ended) {
+      return Map.of();
+    }
+    filesLeft -= files.size();
+    return files;
+  }
+
+  /** Returns a process's mountinfo: empty if it is unreadable, null if it exceeds a limit. */
+  private @Nullable String mounts(Path process) {
+    if (mountBytesLeft <= 0) {
+      skipped = true;
+      return null;
+    }
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(process.resolve("mountinfo"))) {
+      bytes = in.readNBytes(MOUNT_BYTES_PER_PROCESS + 1);
+    } catch (IOException endedOrForbidden) {
+      return "";
+    }
+    mountBytesLeft -= bytes.length;
+    if (bytes.length > MOUNT_BYTES_PER_PROCESS) {
+      skipped = true;
+      return null;
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Whether a process can write to the measured disk only, as all its mounts lie there. Then it is
+   * certain where its bytes went, even if its files are open only for a moment.
+   */
+  public boolean reachesNoOther(int pid) {
+    String mounts = mounts(proc.resolve(Integer.toString(pid)));
+    boolean here = false;
+    for (String line : mounts == null ? new String[0] : mounts.split("\n", -1)) {
+      Mount mount = Mount.parse(line).orElse(null);
+      if (mount == null && !line.isEmpty()) {
+        return false;
+      }
+      if (mount != null && isStorage(mount) && !mount.options().contains("ro")) {
+        if (Collections.disjoint(disksOf(mount), measured)) {
+          return false;
+        }
+        here = true;
+      }
+    }
+    return here;
+  }
+
+  /**
+   * The bytes that certainly went to the measured disk, or came from it.
+   *
+   * @param bytes bytes that a process wrote to any disk, or read, since the last reading
+   * @param files what it has open for that
+   * @param before the same at the last reading; null if unknown
+   */
+  public static long here(
+      long bytes, Map<Integer, OpenFile> files, @Nullable Map<Integer, OpenFile> before) {
+    if (files.values().stream().allMatch(OpenFile::here)) {
+      return files.isEmpty() ? 0 : bytes;
+    }
+    if (before == null) {
+      return 0;
+    }
+    long here = 0;
+    long elsewhere = 0;
+    boolean maybeHere = false;
+    boolean maybeElsewhere = false;
+    for (Map.Entry<Integer, OpenFile> entry : files.entrySet()) {
+      OpenFile file = entry.getValue();
+      OpenFile then = before.get(entry.getKey());
+      long from = then != null ? then.position() : file.appends() ? file.position() : 0;
+      long moved = Math.max(0, file.position() - from);
+      here += file.here() ? moved : 0;
+      elsewhere += file.here() ? 0 : moved;
+      if (moved == 0 && entry.getKey() > STANDARD) {
+        // It may be written by pwrite(2) or through memory.
+        maybeHere |= file.here();
+        maybeElsewhere |= !file.here();
+      }
+    }
+    long rest = maybeHere && !maybeElsewhere ? Math.max(0, bytes - here - elsewhere) : 0;
+    return Math.min(bytes, here + rest);
+  }
+
+  /** The disks of a file, empty if unknown; null if it has no storage. */
+  private @Nullable Set<String> disksOf(@Nullable Mount mount, String link) {
+    if (link.startsWith(DEVICES)) {
+      Set<String> raw = disks.under(link.substring(DEVICES.length()).replace('/', '!'));
+      // Volumes may be mounted below /dev, too.
+      if (!raw.isEmpty() || mount == null || !mount.mountPoint().toString().startsWith(DEVICES)) {
+        return raw.isEmpty() ? null : raw;
+      }
+    }
+    if (mount == null) {
+      // Pipes, sockets and memory have no path. Other files are of another mount namespace.
+      return link.startsWith("/") && !link.startsWith("/memfd:") ? Set.of() : null;
+    }
+    return isStorage(mount) ? disksOf(mount) : null;
+  }
+
+  private Set<String> disksOf(Mount mount) {
+    // One file system may be mounted in each container. Only an overlay's disk is in its options.
+    List<String> options = mount.type().equals("overlay") ? mount.options() : List.of();
+    Mount key = new Mount(mount.deviceNumber(), ANYWHERE, mount.type(), mount.source(), options);
+    if (!known.containsKey(key)) {
+      if (known.size() >= MOST_MOUNTS || knownChars > KNOWN_CHARS) {
+        known.clear();
+        knownChars = 0;
+      }
+      knownChars += key.source().length() + options.stream().mapToInt(String::length).sum();
+    }
+    return known.computeIfAbsent(key, disks::under);
+  }
+
+  private static boolean isStorage(Mount mount) {
+    return !WITHOUT_STORAGE.contains(mount.type());
+  }
+
+  /** The mount with this number in the text of mountinfo, null if it has none. */
+  private static @Nullable Mount mount(String mounts, long id) {
+    String begin = id + " ";
+    int at = mounts.startsWith(begin) ? 0 : mounts.indexOf("\n" + begin) + 1;
+    if (at == 0 && !mounts.startsWith(begin)) {
+      return null;
+    }
+    int end = mounts.indexOf('\n', at);
+    return Mount.parse(mounts.substring(at, end < 0 ? mounts.length() : end)).orElse(null);
+  }
+
+  private static String link(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString();
+    } catch (IOException closed) {
+      return "";
+    }
+  }
+
+  /** A number of the text of /proc/PID/fdinfo/FD; 0 if it is missing. */
+  private static long field(String info, String name, int radix) {
+    int at = info.startsWith(name) ? 0 : info.indexOf("\n" + name) + 1;
+    if (at == 0 && !info.startsWith(name)) {
+      return 0;
+    }
+    int end = info.indexOf('\n', at);
+    String value = info.substring(at + name.length(), end < 0 ? info.length() : end);
+    return Long.parseLong(value.strip(), radix);
+  }
+}

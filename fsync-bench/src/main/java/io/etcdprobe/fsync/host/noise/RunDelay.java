@@ -1,0 +1,34 @@
+package io.etcdprobe.fsync.host.noise;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** How long a thread was ready but had no processor: the second figure of its schedstat. */
+public final class RunDelay {
+
+  private RunDelay() {}
+
+  /** Returns the calling thread's total in nanoseconds, or -1 if the kernel does not count it. */
+  public static long ofThisThread() {
+    return ofThisThread(Path.of("/proc"));
+  }
+
+  static long ofThisThread(Path proc) {
+    try {
+      return parse(Files.readString(proc.resolve("thread-self/schedstat")));
+    } catch (IOException notKept) {
+      return -1;
+    }
+  }
+
+  private static long parse(String schedstat) {
+    List<String> figures = List.of(schedstat.strip().split(" "));
+    try {
+      return figures.size() < 2 ? -1 : Long.parseLong(figures.get(1));
+    } catch (NumberFormatException malformed) {
+      return -1;
+    }
+  }
+}

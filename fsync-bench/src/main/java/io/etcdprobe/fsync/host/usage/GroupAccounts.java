@@ -1,0 +1,289 @@
+package io.etcdprobe.fsync.host.usage;
+
+import io.etcdprobe.core.attribution.host.Account;
+import io.etcdprobe.core.attribution.host.Amounts;
+import io.etcdprobe.core.attribution.host.Usage;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what the control groups of this machine use: of version 2 io.stat, cpu.stat and
+ * memory.current, of version 1 the files of blkio, cpuacct and memory. Everybody may read them, and
+ * they have what processes did that have ended. A group's account has those of the groups inside,
+ * which are taken off. So if the kernel has no account of a unit, its slice has it.
+ */
+final class GroupAccounts {
+
+  /** Limits the cgroups of each hierarchy. The use of a cgroup that is left out is its parent's. */
+  static final int MOST = 2000;
+
+  /** Limits the length of a path. A container in a nested Kubernetes has about 350 characters. */
+  static final int LONGEST_PATH = 512;
+
+  private static final int DEEPEST = 12;
+
+  /** The files of a group, without a look at each of them. */
+  private static final Pattern FILE =
+      Pattern.compile(
+          "(?:cgroup|cpu|cpuacct|cpuset|io|blkio|memory|pids|hugetlb|rdma|misc|irq|freezer|devices"
+              + "|dmem|net_cls|net_prio|perf_event)\\.(?!.*\\.?(?:slice|scope|service)$).*"
+              + "|tasks|notify_on_release|release_agent");
+
+  /** Parts of an account, each from a hierarchy. */
+  private enum Source {
+    UNIFIED("", "cgroup.controllers"),
+    BLOCK("blkio", "blkio.throttle.io_service_bytes_recursive"),
+    PROCESSOR("cpuacct", "cpuacct.usage"),
+    MEMORY("memory", "memory.usage_in_bytes");
+
+    private final String folder;
+    private final String file;
+
+    Source(String folder, String file) {
+      this.folder = folder;
+      this.file = file;
+    }
+  }
+
+  /** Its groups, and how many links the folder had when they were listed. */
+  private record Children(int links, List<String> names) {}
+
+  /** The totals of a hierarchy's cgroups by path, and whether cgroups were left out. */
+  private record Tree(Map<String, Amounts> totals, boolean truncated) {}
+
+  private final Path root;
+  private final KernelFile file = new KernelFile();
+  private Map<Path, Children> listed = new HashMap<>();
+  private Map<Source, Tree> known = Map.of();
+  private boolean hasRead;
+  private long readAt;
+  private boolean seesDisk;
+
+  /**
+   * @param root where the control groups are mounted
+   */
+  GroupAccounts(Path root) {
+    this.root = root;
+  }
+
+  /** Whether the groups of the whole machine are there, with their use of disks. */
+  boolean seesDisk() {
+    return seesDisk;
+  }
+
+  /** Returns whether the last reading left out cgroups because of a limit. */
+  boolean skipped() {
+    return known.values().stream().anyMatch(Tree::truncated);
+  }
+
+  /**
+   * Reads all groups.
+   *
+   * @param disks numbers of the disks under etcd's data: {@code 259:0}
+   * @return what was used since the last reading; nothing in the first one
+   */
+  List<Usage> read(long nanoTime, Set<String> disks) {
+    Map<Source, Tree> trees = new EnumMap<>(Source.class);
+    Map<Path, Children> listedBefore = listed;
+    listed = new HashMap<>();
+    seesDisk = false;
+    for (Source source : Source.values()) {
+      Path top = root.resolve(source.folder);
+      if (isOfMachine(top, source)) {
+        trees.put(source, walk(top, source, disks, listedBefore));
+        if (source == Source.BLOCK && file.read(top, source.file)) {
+          // Newer kernels count only for disks that have had a limit.
+          seesDisk &= block(file.text(), disks, "Write") > 0;
+        }
+      }
+    }
+    List<Usage> users = new ArrayList<>();
+    if (hasRead) {
+      Map<String, Amounts> own = new HashMap<>();
+      trees.forEach((source, tree) -> addOwnUse(tree, known.get(source), own));
+      own.remove("");
+      own.forEach((group, used) -> users.add(new Usage(new Account("", group), 0, readAt, used)));
+    }
+    known = trees;
+    hasRead = true;
+    readAt = nanoTime;
+    return users;
+  }
+
+  private static void addOwnUse(Tree now, @Nullable Tree before, Map<String, Amounts> own) {
+    now.totals.forEach(
+        (group, total) -> {
+          Amounts earlier = before == null ? null : before.totals.get(group);
+          if (earlier == null && before != null && before.truncated) {
+            // It may have been left out before, so its total is not known to be recent use.
+            return;
+          }
+          Amounts used = total.since(earlier == null ? Amounts.NONE : earlier);
+          own.merge(group, used, Amounts::plus);
+          own.merge(group.substring(0, group.lastIndexOf('/')), used.negated(), Amounts::plus);
+        });
+  }
+
+  /** Whether this is the root of all groups, and not that of a container. */
+  private static boolean isOfMachine(Path top, Source source) {
+    return switch (source) {
+      case UNIFIED ->
+          Files.exists(top.resolve(source.file)) && !Files.exists(top.resolve("cgroup.type"));
+      case BLOCK, PROCESSOR, MEMORY -> Files.exists(top.resolve("release_agent"));
+    };
+  }
+
+  /** Reads a hierarchy level by level, so that one crowded slice cannot hide the others. */
+  private Tree walk(Path top, Source source, Set<String> disks, Map<Path, Children> listedBefore) {
+    Map<String, Amounts> totals = new HashMap<>();
+    boolean truncated = false;
+    int room = MOST;
+    List<String> level = List.of("");
+    for (int depth = 0; !level.isEmpty(); depth++) {
+      List<String> next = new ArrayList<>();
+      for (String group : level) {
+        Path directory = resolve(top, group);
+        if (directory == null) {
+          continue;
+        }
+        Amounts amounts = group.isEmpty() ? null : amounts(directory, source, disks);
+        if (amounts != null) {
+          totals.put(group, amounts);
+        }
+        // One more than fits shows that some are left out.
+        for (String name : groupsIn(directory, room + 1, listedBefore)) {
+          if (room == 0 || depth > DEEPEST) {
+            truncated = true;
+            break;
+          }
+          room--;
+          if (group.length() + name.length() < LONGEST_PATH) {
+            next.add(group + "/" + name);
+          } else {
+            truncated = true;
+          }
+        }
+      }
+      level = next;
+    }
+    return new Tree(totals, truncated);
+  }
+
+  /** Returns null for a name that this locale cannot encode. */
+  private static @Nullable Path resolve(Path top, String group) {
+    try {
+      return Path.of(top + group);
+    } catch (InvalidPathException unmappable) {
+      return null;
+    }
+  }
+
+  /** A directory has a link from each one inside, so it is listed again only if that changed. */
+  private List<String> groupsIn(Path directory, int most, Map<Path, Children> listedBefore) {
+    try {
+      int links = (int) Files.getAttribute(directory, "unix:nlink");
+      if (links == 2) {
+        return List.of();
+      }
+      Children children = listedBefore.get(directory);
+      if (children == null
+          || children.links != links
+          || links < 2
+          || children.names.size() >= most) {
+        children = new Children(links, list(directory, most));
+      }
+      if (children.names.size() < most) {
+        listed.put(directory, children);
+      }
+      return children.names;
+    } catch (IOException | DirectoryIteratorException gone) {
+      return List.of();
+    }
+  }
+
+  private static List<String> list(Path directory, int most) throws IOException {
+    List<String> names = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path each : files) {
+        String name = String.valueOf(each.getFileName());
+        if (!FILE.matcher(name).matches() && Files.isDirectory(each)) {
+          names.add(name);
+          if (names.size() == most) {
+            break;
+          }
+        }
+      }
+    }
+    return names;
+  }
+
+  private @Nullable Amounts amounts(Path folder, Source source, Set<String> disks) {
+    return switch (source) {
+      case UNIFIED -> {
+        boolean io = file.read(folder, "io.stat");
+        seesDisk |= io;
+        String text = io ? file.text() : "";
+        long cpu = file.read(folder, "cpu.stat") ? Math.max(0, file.after("usage_usec")) : 0;
+        long memory = file.read(folder, "memory.current") ? Math.max(0, file.after("")) : 0;
+        yield new Amounts(
+            unified(text, disks, "wbytes="), unified(text, disks, "rbytes="), cpu * 1000, memory);
+      }
+      case BLOCK -> {
+        boolean io = file.read(folder, source.file);
+        seesDisk |= io;
+        String text = io ? file.text() : "";
+        yield new Amounts(block(text, disks, "Write"), block(text, disks, "Read"), 0, 0);
+      }
+      case PROCESSOR ->
+          file.read(folder, source.file) ? new Amounts(0, 0, Math.max(0, file.after("")), 0) : null;
+      case MEMORY ->
+          file.read(folder, source.file) ? new Amounts(0, 0, 0, Math.max(0, file.after(""))) : null;
+    };
+  }
+
+  /** A sum of io.stat: {@code 259:0 rbytes=4096 wbytes=8192 rios=1 wios=2 dbytes=0 dios=0}. */
+  static long unified(String stat, Set<String> disks, String key) {
+    long sum = 0;
+    for (String line : stat.split("\n", -1)) {
+      String[] fields = line.split(" ", -1);
+      if (disks.contains(fields[0])) {
+        for (String field : fields) {
+          sum += field.startsWith(key) ? number(field.substring(key.length())) : 0;
+        }
+      }
+    }
+    return sum;
+  }
+
+  /** A sum of blkio.throttle.io_service_bytes_recursive: {@code 259:0 Write 8192}. */
+  static long block(String stat, Set<String> disks, String operation) {
+    long sum = 0;
+    for (String line : stat.split("\n", -1)) {
+      String[] fields = line.split(" ", -1);
+      if (fields.length == 3 && disks.contains(fields[0]) && fields[1].equals(operation)) {
+        sum += number(fields[2]);
+      }
+    }
+    return sum;
+  }
+
+  private static long number(String text) {
+    try {
+      return Math.max(0, Long.parseLong(text));
+    } catch (NumberFormatException malformed) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package io.etcdprobe.fsync.host.usage;
+
+import io.etcdprobe.core.attribution.host.Amounts;
+import io.etcdprobe.core.attribution.host.FindingUsers;
+import io.etcdprobe.core.attribution.host.FindingUsers.Sight;
+import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.core.attribution.host.Usage;
+import io.etcdprobe.core.attribution.host.UsageHistory;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.noise.OpenFiles;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the users of a member's machine, and adds them to findings. One thread calls {@link #look}
+ * about once a second, another one {@link #complete}.
+ */
+public final class UsageReader {
+
+  private static final long SECTOR_BYTES = 512;
+
+  /** Where a container has the host's control groups: its own are at the usual place. */
+  private static final Path OF_HOST = Path.of("/host/sys/fs/cgroup");
+
+  private final Path proc;
+  private final Path sys;
+  private final LongSupplier cost;
+  private final ProcessAccounts processes;
+  private final GroupAccounts groups;
+  private final PodNames pods;
+  private final KernelFile file = new KernelFile();
+  private final long[] stat = new long[14];
+  private final ReadingPace pace = new ReadingPace();
+  private final UsageHistory ofProcesses = new UsageHistory();
+  private final UsageHistory ofGroups = new UsageHistory();
+  private final FindingUsers findings = new FindingUsers();
+  private String device = "";
+  private Set<String> disks = Set.of();
+  private Set<String> numbers = Set.of();
+  private @Nullable OpenFiles open;
+  private int copies = 1;
+  private boolean onlyDisks;
+  private Amounts total = Amounts.NONE;
+  private long totalAt;
+
+  /** Bytes since the machine's start; -1 before the first reading of these disks. */
+  private long discarded = -1;
+
+  private volatile Sight sight = Sight.NONE;
+  private volatile boolean wrong;
+
+  /** Reads this machine. */
+  public UsageReader() {
+    this(
+        Path.of("/proc"),
+        Path.of("/sys"),
+        Files.isDirectory(OF_HOST) ? OF_HOST : Path.of("/sys/fs/cgroup"),
+        Path.of("/var/log"),
+        () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+  }
+
+  /**
+   * @param cost this thread's time on a processor, nanoseconds
+   */
+  UsageReader(Path proc, Path sys, Path cgroups, Path logs, LongSupplier cost) {
+    this.cost = cost;
+    this.proc = proc;
+    this.sys = sys;
+    this.processes = new ProcessAccounts(proc);
+    this.groups = new GroupAccounts(cgroups);
+    this.pods = new PodNames(logs.toFile());
+  }
+
+  /**
+   * Reads the disks' totals, and when it is time the accounts of all processes and groups.
+   *
+   * @param host the machine's state, read just now
+   */
+  public void look(HostReading host, long nanoTime) {
+    look(host, host.device(), nanoTime);
+  }
+
+  /** The same for the disks under another device of the machine; null if it is unknown. */
+  void look(HostReading host, HostReading.@Nullable Device followed, long nanoTime) {
+    follow(followed == null ? "" : followed.name());
+    long discardedBefore = discarded;
+    Amounts now = total(host);
+    ofProcesses.discarded(
+        nanoTime, discardedBefore < 0 ? 0 : (discarded - discardedBefore) / copies);
+    long dirty = dirtyBytes();
+    ofProcesses.total(nanoTime, once(now), dirty);
+    ofGroups.total(nanoTime, now, dirty);
+    double seconds = Math.max(0.1, (nanoTime - totalAt) / 1e9);
+    Amounts since = totalAt == 0 ? Amounts.NONE : now.since(total);
+    total = now;
+    totalAt = nanoTime;
+    Amounts perSecond =
+        new Amounts(
+            Math.round(since.writtenBytes() / seconds),
+            Math.round(since.readBytes() / seconds),
+            Math.round(since.processorNanos() / seconds),
+            0);
+    if (pace.due(nanoTime, wrong, perSecond)) {
+      long begin = cost.getAsLong();
+      List<Usage> used = processes.read(nanoTime, open, onlyDisks);
+      ofProcesses.dirty(dirtyBytes());
+      ofProcesses.add(nanoTime, used);
+      ofGroups.add(nanoTime, groups.read(nanoTime, numbers));
+      if (processes.skipped() || groups.skipped()) {
+        ofProcesses.skipped(nanoTime);
+      }
+      pace.read(nanoTime, cost.getAsLong() - begin);
+      boolean all = processes.seesOthers() && (processes.seesIo() || groups.seesDisk());
+      sight =
+          all ? Sight.ALL : processes.seesOthers() || groups.seesDisk() ? Sight.PART : Sight.NONE;
+    }
+  }
+
+  /** A volume may be replaced by another one. */
+  private void follow(String name) {
+    if (name.equals(device)) {
+      return;
+    }
+    if (!device.isEmpty() && !name.isEmpty()) {
+      // The counters of two devices cannot be compared.
+      ofProcesses.clear();
+      ofGroups.clear();
+      totalAt = 0;
+    }
+    device = name;
+    discarded = -1;
+    Disks known = new Disks(proc, sys);
+    disks = known.under(name);
+    copies = known.copies(name);
+    open = disks.isEmpty() ? null : new OpenFiles(proc, known, disks);
+    onlyDisks = disks.containsAll(physical());
+    Set<String> found = new HashSet<>();
+    for (String disk : disks) {
+      if (file.read(sys.resolve("class/block").resolve(disk), "dev")) {
+        found.add(file.text().strip());
+      }
+    }
+    numbers = found;
+  }
+
+  /** The machine's disks, without devices that lie on others or in memory. */
+  private Set<String> physical() {
+    Path blocks = sys.resolve("class/block");
+    String[] names = blocks.toFile().list();
+    Set<String> physical = new HashSet<>();
+    for (String name : names == null ? new String[0] : names) {
+      if (Files.exists(blocks.resolve(name).resolve("device"))) {
+        physical.add(name);
+      }
+    }
+    return physical;
+  }
+
+  /**
+   * What the disks and the processors have done since the machine's start. Sets {@link #discarded}.
+   */
+  private Amounts total(HostReading host) {
+    long written = 0;
+    long read = 0;
+    discarded = 0;
+    for (String disk : disks) {
+      if (file.read(sys.resolve("class/block").resolve(disk), "stat")) {
+        file.numbers(0, stat);
+        read += Math.max(0, stat[2]) * SECTOR_BYTES;
+        written += Math.max(0, stat[6]) * SECTOR_BYTES;
+        // Linux has this field since 4.18.
+        discarded += Math.max(0, stat[13]) * SECTOR_BYTES;
+      }
+    }
+    Long busy = host.busyNanos();
+    return new Amounts(written, read, busy == null ? 0 : busy, 0);
+  }
+
+  /** A process's account has each write once; those of groups have all copies, as the disks do. */
+  private Amounts once(Amounts ofDisks) {
+    return copies == 1
+        ? ofDisks
+        : new Amounts(
+            ofDisks.writtenBytes() / copies, ofDisks.readBytes(), ofDisks.processorNanos(), 0);
+  }
+
+  /** What the kernel has yet to write to all disks (proc_meminfo(5)). */
+  private long dirtyBytes() {
+    boolean read = file.read(proc, "meminfo");
+    long dirty = read ? file.after("Dirty:") : -1;
+    long writeback = read ? file.after("Writeback:") : -1;
+    return dirty < 0 || writeback < 0 ? Long.MAX_VALUE : (dirty + writeback) * 1024;
+  }
+
+  /**
+   * Adds to the findings about this machine its users of that time.
+   *
+   * @param member the member on this machine
+   * @param nanoTime the report's time
+   */
+  public WatchReport complete(WatchReport report, String member, long nanoTime) {
+    WatchReport completed =
+        findings.complete(
+            report, member, List.of(ofProcesses, ofGroups), sight, nanoTime, this::place);
+    wrong = findings.recent();
+    return completed;
+  }
+
+  private Place place(String group) {
+    return pods.named(Place.of(group));
+  }
+}

@@ -1,0 +1,198 @@
+package io.etcdprobe.fsync.pattern.bolt;
+
+import io.etcdprobe.fsync.posix.OpenFlag;
+import io.etcdprobe.fsync.posix.Posix;
+import io.etcdprobe.fsync.posix.PosixException;
+import io.etcdprobe.fsync.posix.PosixFile;
+import io.etcdprobe.fsync.workspace.WorkDirectory;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * A database file written like bbolt's. Each commit writes the pages that etcd's key space would
+ * change.
+ *
+ * <p>A proposal adds one element to the last leaf of the key bucket, as the keys are revisions and
+ * only grow. A commit writes the last leaf anew, and as many new leaves as the elements fill to 90
+ * % (etcd: batch_tx.go, FillPercent). It also writes the branch pages above and the root page with
+ * the bucket headers. On a quiet cluster that is two to six pages, as measured on small clusters,
+ * and more with the load.
+ *
+ * <p>Use from one thread at a time.
+ */
+public final class CommitStream implements Backend {
+
+  /** etcd's pause between two commits, 100 ms (backend.go defaultBatchInterval). */
+  public static final long INTERVAL_NANOS = 100_000_000L;
+
+  /** bbolt: db.go DefaultAllocSize. */
+  static final long GROWTH_BYTES = 16L << 20;
+
+  /**
+   * A leaf element's own header, the revision as its key, and the fields of mvccpb.KeyValue other
+   * than key and value.
+   */
+  private static final int ELEMENT_OVERHEAD_BYTES = 16 + 17 + 30;
+
+  private static final int PAGE_HEADER_BYTES = 16;
+  private static final double FILL = 0.9;
+
+  /** Size of a child in a branch page: an element of 16 bytes and a revision of 17. */
+  private static final int CHILD_BYTES = 16 + 17;
+
+  /** Largest file. etcd compacts old revisions, so its file stops growing as well. */
+  static final long LARGEST_FILE_BYTES = 256L << 20;
+
+  private final int pageBytes;
+  private final Arena memory = Arena.ofShared();
+  private final PosixFile file;
+  private final PageAllocator pages;
+  private final MemorySegment content;
+  private final int elementBytes;
+  private final Deque<Long> leaves = new ArrayDeque<>();
+  private final List<Long> changing = new ArrayList<>();
+  private long fileBytes;
+  private long transaction = 2;
+  private long inLastLeaf;
+  private long writtenBytes;
+
+  /**
+   * Creates the file as bbolt does: two meta pages, a free list and a leaf. Its pages have the size
+   * of the system's memory pages (bbolt: db.go, defaultPageSize): 4 KiB, on some ARM systems 64.
+   *
+   * @param payloadBytes payload of one proposal
+   */
+  public CommitStream(WorkDirectory directory, int payloadBytes, SplittableRandom random)
+      throws PosixException {
+    this(directory, payloadBytes, random, Posix.pageBytes());
+  }
+
+  CommitStream(WorkDirectory directory, int payloadBytes, SplittableRandom random, int pageBytes)
+      throws PosixException {
+    this.pageBytes = pageBytes;
+    this.elementBytes = payloadBytes + ELEMENT_OVERHEAD_BYTES;
+    this.content =
+        memory.allocate(
+            (long) pagesFor(PAGE_HEADER_BYTES + elementBytes * 2L) * pageBytes, pageBytes);
+    for (long i = 0; i < content.byteSize(); i += 8) {
+      content.set(java.lang.foreign.ValueLayout.JAVA_LONG, i, random.nextLong());
+    }
+    this.file = directory.create("db", Set.of(OpenFlag.READ_WRITE));
+    for (int page = 0; page < 4; page++) {
+      writePages(page, 1);
+    }
+    file.fdatasync();
+    fileBytes = 4L * pageBytes;
+    pages = new PageAllocator(4, random);
+  }
+
+  /**
+   * Commits proposals like bbolt's Tx.Commit: pages, fdatasync, meta page, fdatasync.
+   *
+   * @param proposals how many since the last commit, 1 or more
+   */
+  @Override
+  public void commit(long proposals) throws PosixException {
+    long[] runs = dirtyRuns(proposals);
+    if (pages.end() * pageBytes > fileBytes) {
+      grow();
+    }
+    for (long run : runs) {
+      writePages(run >>> 16, (int) (run & 0xffff));
+    }
+    file.fdatasync();
+    writePages(transaction++ % 2, 1);
+    file.fdatasync();
+    pages.committed();
+  }
+
+  /**
+   * Returns the dirty page runs in the order of the file. Each holds the first page in the high
+   * bits and the length in the low 16 bits.
+   */
+  private long[] dirtyRuns(long proposals) {
+    int perLeaf = Math.max(2, (int) ((pageBytes * FILL - PAGE_HEADER_BYTES) / elementBytes));
+    int runLength = pagesFor(PAGE_HEADER_BYTES + (long) perLeaf * elementBytes);
+    int newLeaves = 0;
+    inLastLeaf += proposals;
+    while (inLastLeaf > perLeaf) {
+      inLastLeaf -= perLeaf;
+      newLeaves++;
+    }
+    // These pages change with every commit: the root with the bucket headers, and one branch page
+    // per level.
+    while (changing.size() < 1 + branchLevels(leaves.size() + newLeaves)) {
+      changing.add(pages.allocate(1));
+    }
+    long[] runs = new long[1 + newLeaves + changing.size()];
+    int count = 0;
+    if (!leaves.isEmpty()) {
+      long last = leaves.removeLast();
+      pages.free(last >>> 16, (int) (last & 0xffff));
+    }
+    for (int leaf = 0; leaf <= newLeaves; leaf++) {
+      runs[count++] = newLeaf(runLength);
+    }
+    for (int i = 0; i < changing.size(); i++) {
+      pages.free(changing.get(i), 1);
+      changing.set(i, pages.allocate(1));
+      runs[count++] = changing.get(i) << 16 | 1;
+    }
+    while (leaves.size() * (long) runLength * pageBytes > LARGEST_FILE_BYTES) {
+      long oldest = leaves.removeFirst();
+      pages.free(oldest >>> 16, (int) (oldest & 0xffff));
+    }
+    Arrays.sort(runs);
+    return runs;
+  }
+
+  private int branchLevels(int leaves) {
+    int levels = 1;
+    int most = (int) (pageBytes * FILL / CHILD_BYTES);
+    for (long children = most; children < leaves; children *= most) {
+      levels++;
+    }
+    return levels;
+  }
+
+  private long newLeaf(int length) {
+    long first = pages.allocate(length);
+    long run = first << 16 | length;
+    leaves.addLast(run);
+    return run;
+  }
+
+  private void grow() throws PosixException {
+    fileBytes = Math.max(fileBytes + GROWTH_BYTES, (pages.end() + 1) * pageBytes);
+    file.ftruncate(fileBytes);
+    file.fsync();
+  }
+
+  private void writePages(long page, int count) throws PosixException {
+    long length = Math.min((long) count * pageBytes, content.byteSize());
+    file.pwrite(content, 0, length, page * pageBytes);
+    writtenBytes += length;
+  }
+
+  private int pagesFor(long bytes) {
+    return (int) ((bytes + pageBytes - 1) / pageBytes);
+  }
+
+  @Override
+  public long writtenBytes() {
+    return writtenBytes;
+  }
+
+  @Override
+  public void close() {
+    file.close();
+    memory.close();
+  }
+}

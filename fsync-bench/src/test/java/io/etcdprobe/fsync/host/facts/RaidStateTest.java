@@ -1,0 +1,50 @@
+package io.etcdprobe.fsync.host.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.disk.TargetWarning;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RaidStateTest {
+
+  @TempDir Path devices;
+
+  private void write(String path, String text) throws IOException {
+    Path file = devices.resolve(path);
+    Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(file, text + "\n");
+  }
+
+  /** A logical volume on an array, which Debian checks on the first Sunday of a month. */
+  @Test
+  void shouldTellThatAnArrayUnderTheDeviceIsChecked() throws Exception {
+    write("md0/md/sync_action", "check");
+    write("md0/md/degraded", "0");
+    Path slaves = Files.createDirectories(devices.resolve("dm-0/slaves"));
+    Files.createSymbolicLink(slaves.resolve("md0"), devices.resolve("md0"));
+
+    assertThat(RaidState.of(devices.resolve("dm-0")))
+        .singleElement()
+        .extracting(TargetWarning::text)
+        .asString()
+        .startsWith("md0 is busy with all of its disks (check), which makes writes slower");
+  }
+
+  @Test
+  void shouldTellThatADiskIsMissing() throws Exception {
+    write("md0/md/sync_action", "idle");
+    write("md0/md/degraded", "1");
+    write("md1/md/sync_action", "idle");
+    write("md1/md/degraded", "0");
+
+    assertThat(RaidState.of(devices.resolve("md0")))
+        .extracting(TargetWarning::text)
+        .containsExactly("md0 lacks 1 of its disks: replace them, see /proc/mdstat");
+    assertThat(RaidState.of(devices.resolve("md1"))).isEmpty();
+    assertThat(RaidState.of(devices.resolve("gone"))).isEmpty();
+  }
+}

@@ -1,0 +1,251 @@
+package io.etcdprobe.fsync.host.noise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.core.disk.HostNoise.OtherWriter;
+import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
+import io.etcdprobe.testing.RecordBuilder;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NoiseMonitorTest {
+
+  private static final long MILLI = 1_000_000;
+
+  @TempDir Path root;
+  private Path proc;
+  private Path sys;
+
+  @BeforeEach
+  void makeRoots() throws IOException {
+    proc = Files.createDirectories(root.resolve("proc"));
+    sys = Files.createDirectories(root.resolve("sys"));
+  }
+
+  private static TargetFacts target(@Nullable String device) {
+    BlockDevice block =
+        device == null ? null : RecordBuilder.of(BlockDevice.class).with("name", device).build();
+    return RecordBuilder.of(TargetFacts.class).with("device", block).build();
+  }
+
+  private void write(Path root, String path, String text) throws IOException {
+    Path file = root.resolve(path);
+    Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(file, text);
+  }
+
+  private static void await(BooleanSupplier condition) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    while (!condition.getAsBoolean()) {
+      assertThat(deadline - System.nanoTime()).as("time left").isPositive();
+      LockSupport.parkNanos(MILLI);
+    }
+  }
+
+  @Test
+  void shouldSayNullForWhatAHostDoesNotOffer() {
+    try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
+      monitor.beginMeasuring();
+      HostNoise noise = monitor.finish(0, -1, new SlowestOperations(), MILLI);
+
+      assertThat(noise.stealRatio()).isNull();
+      assertThat(noise.pressure()).isNull();
+      assertThat(noise.device()).isNull();
+      assertThat(noise.runDelayNanos()).isNull();
+      assertThat(noise.otherWriters()).isEmpty();
+      assertThat(noise.kernel()).isNotBlank();
+      assertThat(noise.cpus()).isPositive();
+    }
+  }
+
+  @Test
+  void shouldAccountForWhatWasWrittenSinceTheBeginning() throws Exception {
+    String zeros = "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0";
+    write(proc, "sys/kernel/osrelease", "6.18.44-test\n");
+    write(sys, "class/block/vda/stat", zeros);
+    try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
+      write(sys, "class/block/vda/stat", "0 0 0 0 8 0 16 0 0 0 0 0 0 0 0 3 4");
+      HostNoise noise = monitor.finish(4096, 17, new SlowestOperations(), MILLI);
+
+      assertThat(noise.kernel()).isEqualTo("6.18.44-test");
+      assertThat(noise.runDelayNanos()).isEqualTo(17);
+      HostNoise.DeviceActivity device = noise.device();
+      assertThat(device).isNotNull();
+      assertThat(device.writes()).isEqualTo(8);
+      assertThat(device.flushes()).isEqualTo(3);
+      assertThat(device.othersWrittenBytes()).isEqualTo(16 * 512 - 4096);
+    }
+  }
+
+  @Test
+  void shouldNameWhoElseWroteToTheDiskAndNotItself() throws Exception {
+    write(sys, "class/block/vda/stat", "0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0");
+    Files.createSymbolicLink(
+        Files.createDirectories(sys.resolve("dev/block")).resolve("254:0"),
+        sys.resolve("class/block/vda"));
+    int own = Math.toIntExact(ProcessHandle.current().pid());
+    try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
+      await(NoiseMonitorTest::hasReadTheProcesses);
+      writer(own, "java", 99_999);
+      writer(own + 1, "etcd", 4000);
+      writer(own + 2, "backup", 9000);
+      write(sys, "class/block/vda/stat", "0 0 0 0 8 0 1000 0 0 0 0 0 0 0 0 3 4");
+      HostNoise noise = monitor.finish(4096, 0, new SlowestOperations(), MILLI);
+
+      assertThat(noise.otherWriters())
+          .containsExactly(
+              new OtherWriter(own + 2, "backup", 9000, 0),
+              new OtherWriter(own + 1, "etcd", 4000, 0));
+    }
+  }
+
+  /** The sampler waits before each turn, and reads the processes in its first one. */
+  private static boolean hasReadTheProcesses() {
+    return Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
+        .anyMatch(one -> one.getThreadName().equals("host-sampler") && one.getWaitedCount() > 2);
+  }
+
+  /** A new process with a file on vda. It appears at once, as the sampler may be reading. */
+  private void writer(int pid, String command, long bytes) throws IOException {
+    Path process = root.resolve("new");
+    write(process, "comm", command + "\n");
+    write(process, "io", "write_bytes: " + bytes + "\n");
+    write(process, "task/" + pid + "/io", "write_bytes: " + bytes + "\n");
+    write(process, "mountinfo", "30 1 254:0 / / rw - ext4 /dev/vda rw\n");
+    write(process, "fdinfo/3", "pos:\t" + bytes + "\nflags:\t0100001\nmnt_id:\t30\n");
+    Files.move(process, proc.resolve(Integer.toString(pid)), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  @Test
+  void shouldSeeThatAHostStealsAProcessor() throws Exception {
+    write(proc, "stat", "cpu  0 0 0 100 0 0 0 0\ncpu0 0 0 0 100 0 0 0 0\n");
+    write(proc, "later", "cpu  0 0 0 110 0 0 0 90\ncpu0 0 0 0 110 0 0 0 90\n");
+    PauseLog steal = new PauseLog(16);
+    long before = System.nanoTime();
+    try (HostSampler sampler =
+        new HostSampler(
+            proc,
+            null,
+            steal,
+            new ThrottleLog(proc, sys, steal),
+            new OtherWriters(proc, 1, null))) {
+      sampler.start();
+      Files.move(
+          proc.resolve("later"),
+          proc.resolve("stat"),
+          StandardCopyOption.ATOMIC_MOVE,
+          StandardCopyOption.REPLACE_EXISTING);
+      await(() -> steal.covered(before, System.nanoTime()) > 0);
+
+      assertThat(sampler.finish("vda", 0, List.of()).stealRatio()).isEqualTo(0.9);
+    }
+  }
+
+  /** As in a container with a CPU limit, which has used it up. */
+  @Test
+  void shouldBlameItselfWhileItsControlGroupHasNoProcessorTimeLeft() throws Exception {
+    write(proc, "self/cgroup", "0::/pod\n");
+    write(sys, "fs/cgroup/pod/cpu.stat", "nr_throttled 0\nthrottled_usec 0\n");
+    try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys)) {
+      monitor.beginMeasuring();
+      assertThat(monitor.throttledRatio()).isZero();
+      long start = System.nanoTime();
+      write(sys, "fs/cgroup/pod/cpu.stat", "nr_throttled 9\nthrottled_usec 60000000\n");
+      await(() -> monitor.originOf(start, System.nanoTime()) == StallOrigin.PROBE);
+
+      assertThat(monitor.throttledRatio()).isEqualTo(1);
+      monitor.beginMeasuring();
+      assertThat(monitor.throttledRatio()).isZero();
+      assertThat(monitor.throttledRatioBefore()).as("during an early burst").isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldExamineTheOutliersOnly() {
+    SlowestOperations slowest = new SlowestOperations();
+    try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys)) {
+      // Long before the monitor's time, so that no pause during this test can meet them.
+      long then = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
+      slowest.offer(then, 5 * MILLI);
+      slowest.offer(then, 10 * MILLI);
+      slowest.offer(then, 50 * MILLI);
+      HostNoise noise = monitor.finish(0, 0, slowest, 10 * MILLI);
+
+      assertThat(noise.outliers()).isEqualTo(new HostNoise.Outliers(10 * MILLI, 2, 0, 0));
+    }
+  }
+
+  @Test
+  void shouldForgetHowLateItWasBeforeTheMeasuredTime() {
+    PauseLog hiccups = new PauseLog(16);
+    HiccupMeter meter = new HiccupMeter(hiccups);
+    meter.start();
+    long from = System.nanoTime();
+    await(() -> System.nanoTime() - from > 50 * MILLI);
+    meter.reset();
+    LatencyProfile late = meter.finish();
+
+    assertThat(late.count()).isLessThan(2);
+  }
+
+  @Test
+  void shouldMeasureHowLateTheSleeperWokeUp() {
+    HiccupMeter meter = new HiccupMeter(new PauseLog(16));
+    meter.start();
+    long from = System.nanoTime();
+    await(() -> System.nanoTime() - from > 100 * MILLI);
+    LatencyProfile late = meter.finish();
+
+    assertThat(late.count()).isBetween(1L, 100L);
+    assertThat(late.minNanos()).isPositive();
+  }
+
+  @Test
+  void shouldLeaveNoThreadBehind() {
+    NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE, proc, sys);
+    monitor.close();
+    monitor.close();
+
+    await(
+        () ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(
+                    thread ->
+                        thread.getName().equals("hiccups")
+                            || thread.getName().equals("host-sampler")));
+  }
+
+  @Test
+  void shouldAccountForThePeriodOnARealMachine() {
+    SlowestOperations slowest = new SlowestOperations();
+    try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE)) {
+      monitor.beginMeasuring();
+      long start = System.nanoTime();
+      await(() -> System.nanoTime() - start >= 600 * MILLI);
+      slowest.offer(start, 600 * MILLI);
+      HostNoise noise = monitor.finish(0, -1, slowest, MILLI);
+
+      assertThat(noise.kernel()).isNotBlank();
+      assertThat(noise.stealRatio()).isNotNull();
+      assertThat(noise.hiccups().count()).isBetween(50L, 1000L);
+      assertThat(noise.outliers().examined()).isEqualTo(1);
+      assertThat(monitor.originOf(start, start + 600 * MILLI)).isNotEqualTo(StallOrigin.PROBE);
+    }
+  }
+}

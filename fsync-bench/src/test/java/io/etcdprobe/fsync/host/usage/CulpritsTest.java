@@ -1,0 +1,321 @@
+package io.etcdprobe.fsync.host.usage;
+
+import static io.etcdprobe.core.finding.Cause.CPU_STARVED;
+import static io.etcdprobe.core.finding.Cause.DISK_SLOW;
+import static io.etcdprobe.core.finding.Cause.DISK_STALL;
+import static io.etcdprobe.fsync.host.usage.RecordedMachine.CONTAINER;
+import static io.etcdprobe.fsync.host.usage.RecordedMachine.POD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.host.Amounts;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What disturbs members, played second by second on a recorded machine. Each play has a member that
+ * writes 1 MB/s. Its finding begins at second 130.
+ *
+ * <p>Two plays follow public reports, with rates of our own: <a
+ * href="https://github.com/openshift/machine-config-operator/issues/1897">the pull by podman</a>
+ * and <a href="https://github.com/etcd-io/etcd/issues/2929">the two runs of dd</a>.
+ */
+class CulpritsTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final Instant START = Instant.parse("2026-12-21T01:57:50Z");
+  private static final int FINDING = 130;
+  private static final int END = 136;
+  private static final String KUBELET =
+      "kubepods.slice/kubepods-pod" + POD.replace('-', '_') + ".slice/cri-containerd-" + CONTAINER;
+
+  private static final String ONE_DISK = "31 1 254:0 / / rw - ext4 /dev/vda rw\n";
+  private static final String UNACCOUNTED =
+      "The disk was used more than before; the processes' accounts do not show by whom";
+  private static final String DISCARDED =
+      "The disk discarded 10 GB, more than before: look for fstrim or deleted files";
+  private static final String AS_BEFORE =
+      "The processes here used the disk no more than before: look at the storage below it and its"
+          + " other users";
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path root;
+
+  private static RecordedJob job(String name) {
+    return RecordedJob.of(name, "system.slice/" + name + ".service");
+  }
+
+  private static RecordedJob pod(String name) {
+    return RecordedJob.of(name, KUBELET + ".scope");
+  }
+
+  private static Arguments play(String play, Cause cause, String sentence, RecordedJob... jobs) {
+    return Arguments.of(play, cause, sentence, List.of(jobs));
+  }
+
+  private static Stream<Arguments> disks() {
+    return Stream.of(
+        play(
+            "a nightly backup",
+            DISK_SLOW,
+            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97 % of all,"
+                + " beginning 6 s before",
+            RecordedJob.of("tar", "system.slice/backup.service").writes(31).during(125, 999)),
+        play(
+            "an image pull: small files, flushed at the end",
+            DISK_STALL,
+            "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98 % of"
+                + " all",
+            job("containerd").writes(0.1),
+            job("containerd").writes(60).during(121, 126).flushedAfter(9)),
+        play(
+            "an image pull by podman, whose files are open for a moment only",
+            DISK_SLOW,
+            "Meanwhile podman (session-4.scope) wrote 80 MB/s",
+            RecordedJob.of("podman", "user.slice/user-0.slice/session-4.scope")
+                .writes(80)
+                .during(127, 999)
+                .in("")),
+        play(
+            "a log shipper whose buffer the kernel writes back half a minute later",
+            DISK_STALL,
+            "Meanwhile fluentd (container 0123456789ab of pod " + POD + ") wrote 200 MB/s",
+            pod("fluentd").writes(200).during(102, 104).flushedAfter(28)),
+        play(
+            "a job of two seconds in each minute",
+            DISK_STALL,
+            "Meanwhile report (cron.service) wrote 90 MB/s",
+            RecordedJob.of("report", "system.slice/cron.service")
+                .writes(90)
+                .every(60, 2)
+                .during(9, 999)),
+        play(
+            "a replica of a volume that is rebuilt",
+            DISK_SLOW,
+            "Meanwhile longhorn (container 0123456789ab of pod " + POD + ") wrote 120 MB/s",
+            pod("longhorn").writes(120).during(126, 999)),
+        play(
+            "an index of all files, which only reads",
+            DISK_SLOW,
+            "Meanwhile updatedb (plocate.service) read 150 MB/s from the same device",
+            RecordedJob.of("updatedb", "system.slice/plocate.service").reads(150).during(128, 999)),
+        play(
+            "a backup beside a log that is written as fast all day",
+            DISK_SLOW,
+            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34 % of all,"
+                + " beginning 6 s before",
+            job("journald").writes(60),
+            job("backup").writes(31).during(125, 999)),
+        play(
+            "two jobs at the same time",
+            DISK_SLOW,
+            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63 % of all,"
+                + " beginning 3 s before (high confidence); import (import.service) wrote 40 MB/s"
+                + " to it, 36 % of all, beginning 3 s before (medium confidence)",
+            job("import").writes(40).during(128, 999),
+            job("restore").writes(70).during(128, 999)),
+        play(
+            "a job that takes half of a disk at its limit",
+            DISK_SLOW,
+            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49 % of all",
+            job("journald").writes(60).during(1, 126),
+            job("journald").writes(30).during(126, 999),
+            job("newcomer").writes(30).during(126, 999)),
+        play(
+            "a job that began with the finding, beside a small one",
+            DISK_STALL,
+            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99 % of all, from"
+                + " the same moment on",
+            job("logrotate").writes(0.2).during(129, 999),
+            job("untar").writes(150).during(131, 999)),
+        play(
+            "a neighbour on another disk",
+            DISK_SLOW,
+            AS_BEFORE,
+            job("innocent").writes(200).during(127, 999).in("/backup/x")),
+        play("a slow storage below", DISK_STALL, AS_BEFORE),
+        play(
+            "fstrim, or a large file that is deleted",
+            DISK_STALL,
+            DISCARDED,
+            job("fstrim").discards(5000).during(129, 131)),
+        play(
+            "a backup that deletes the one before",
+            DISK_STALL,
+            DISCARDED + ". Meanwhile backup (backup.service) wrote 31 MB/s",
+            job("rm").discards(10_000).during(124, 125),
+            job("backup").writes(31).during(125, 999)),
+        play("as many discards all day", DISK_STALL, AS_BEFORE, job("cache").discards(50)),
+        play(
+            "a deleted WAL file",
+            DISK_STALL,
+            AS_BEFORE,
+            job("purge").discards(64).during(129, 130)),
+        play(
+            "two runs of dd",
+            DISK_STALL,
+            "Meanwhile dd (dd.service) wrote 100 MB/s",
+            job("dd").writes(50).during(126, 999),
+            job("dd").writes(50).during(126, 999)),
+        play(
+            "short jobs on both disks, whose files are never seen",
+            DISK_STALL,
+            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97 % of all,"
+                + " beginning 3 s before (low confidence)",
+            job("short").writes(30).during(128, 131).closingFiles(),
+            job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
+        play(
+            "two such jobs that cannot be told apart",
+            DISK_STALL,
+            UNACCOUNTED,
+            job("short").writes(30).during(128, 131).closingFiles(),
+            job("innocent").writes(30).during(128, 131).in("/backup/x").closingFiles()),
+        play(
+            "such a job on another disk, while the machine swaps",
+            DISK_STALL,
+            UNACCOUNTED,
+            RecordedJob.of("", "").writes(20).during(127, 999),
+            job("innocent").writes(30).during(127, 999).in("/backup/x").closingFiles()),
+        play(
+            "a temporary file that is deleted, before the machine swaps",
+            DISK_SLOW,
+            "The disk was used more than before; the processes' accounts do not show by whom",
+            job("innocent").writes(100).during(105, 109).deletedAt(124),
+            RecordedJob.of("", "").writes(20).during(127, 999)),
+        play(
+            "a log that is written as fast all day",
+            DISK_SLOW,
+            AS_BEFORE + " (journald (journald.service) writes 60 MB/s all the time)",
+            job("journald").writes(60)),
+        play(
+            "a check of the RAID, beside a neighbour on another disk",
+            DISK_SLOW,
+            "The disk was used more than before; the processes' accounts do not show by whom",
+            job("innocent").writes(90).during(126, 999).in("/backup/x"),
+            RecordedJob.of("", "").reads(200).during(126, 999)));
+  }
+
+  private static Stream<Arguments> others() {
+    return Stream.of(
+        play(
+            "a build that takes the processors",
+            CPU_STARVED,
+            "Meanwhile cc1plus (session-4.scope) used 1.8 processors",
+            RecordedJob.of("cc1plus", "user.slice/user-0.slice/session-4.scope")
+                .burns(1.8)
+                .during(126, 999),
+            job("prometheus").burns(0.1)),
+        play(
+            "a pod that takes the memory",
+            CPU_STARVED,
+            "Meanwhile java (container 0123456789ab of pod " + POD + ") took",
+            pod("java").takes(400).during(124, 999),
+            job("prometheus").takes(1)));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("disks")
+  void shouldNameWhoDisturbsTheDisk(
+      String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
+    assertThat(sentence(cause, jobs)).startsWith(sentence).doesNotContain("innocent", "logrotate");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("others")
+  void shouldNameWhoTakesProcessorsOrMemory(
+      String play, Cause cause, String sentence, List<RecordedJob> jobs) throws IOException {
+    Evidence memory = new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory");
+
+    assertThat(sentence(cause, jobs, play.contains("memory") ? List.of(memory) : List.of()))
+        .startsWith(sentence)
+        .doesNotContain("prometheus");
+  }
+
+  private String sentence(Cause cause, List<RecordedJob> jobs) throws IOException {
+    return sentence(cause, jobs, List.of());
+  }
+
+  private String sentence(Cause cause, List<RecordedJob> jobs, List<Evidence> evidence)
+      throws IOException {
+    RecordedMachine machine = new RecordedMachine(root);
+    machine.process(10, "etcd", 1, 0, 0);
+    machine.writes(10, "/var/lib/etcd/wal");
+    UsageReader reader = machine.reader();
+    Amounts[] used = new Amounts[jobs.size()];
+    String text = "";
+    for (int second = 1; second <= END; second++) {
+      Amounts all = new Amounts(1_000_000, 0, SECOND / 20, 0);
+      long dirty = 0;
+      machine.process(10, "etcd", 1, 1_000_000L * second, 5L * second);
+      for (int i = 0; i < jobs.size(); i++) {
+        RecordedJob job = jobs.get(i);
+        used[i] = (second == 1 ? Amounts.NONE : used[i]).plus(job.at(second));
+        if (job.began(second) && !job.name.isEmpty()) {
+          machine.process(20 + i, job.name, 1, used[i]);
+          if (!job.began(second - 1)) {
+            place(machine, 20 + i, job);
+          }
+        }
+        all = all.plus(atDevice(job, second));
+        dirty += job.dirtyBytes(second);
+        machine.discards(job.discardedBytes(second));
+      }
+      machine.dirty(dirty);
+      reader.look(machine.second(all), second * SECOND);
+      if (second > FINDING) {
+        WatchReport report = report(second, cause, evidence);
+        text = reader.complete(report, "m1", second * SECOND).findings().getFirst().text();
+      }
+    }
+    return text.replaceFirst("^slow\\. ", "");
+  }
+
+  /** What the disk and the processors do for a job in a second. */
+  private static Amounts atDevice(RecordedJob job, int second) {
+    Amounts now = job.at(second);
+    return new Amounts(
+        job.onOtherDisk() ? 0 : job.at(second - job.delay).writtenBytes(),
+        job.onOtherDisk() ? 0 : now.readBytes(),
+        now.processorNanos(),
+        0);
+  }
+
+  private static void place(RecordedMachine machine, int pid, RecordedJob job) throws IOException {
+    machine.group(pid, "0::/" + job.group + "\n");
+    if (job.file.isEmpty()) {
+      RecordedMachine.write(machine.proc.resolve(pid + "/mountinfo"), ONE_DISK);
+    } else if (job.onlyReads()) {
+      machine.reads(pid, job.file);
+    } else if (!job.closesFiles) {
+      machine.writes(pid, job.file);
+    }
+  }
+
+  private static WatchReport report(int second, Cause cause, List<Evidence> evidence) {
+    Finding finding =
+        new Finding(
+            "m1", cause, Severity.WARNING, START.plusSeconds(FINDING), "slow", evidence, "");
+    return new WatchReport(
+        START.plusSeconds(second),
+        WatchStatus.WARNING,
+        new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
+        List.of(),
+        List.of(),
+        List.of(finding),
+        null,
+        null);
+  }
+}

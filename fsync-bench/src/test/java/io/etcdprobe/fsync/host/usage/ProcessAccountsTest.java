@@ -1,0 +1,57 @@
+package io.etcdprobe.fsync.host.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.host.Usage;
+import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.noise.OpenFiles;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A process that has a log on the disk of etcd's data, and its data on another one. */
+class ProcessAccountsTest {
+
+  private static final long MINUTE = 60_000_000_000L;
+
+  /** How far the position in the log moves in a minute: 40 kB a second. */
+  private static final long LOG = 2_400_000;
+
+  private static final long DATA = 900_000_000;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path root;
+
+  /**
+   * It writes its data at noon and an hour later.
+   *
+   * @param logged what it writes to the log in a minute; the position moves also if it only reads
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {LOG, 0})
+  void shouldNotCountADistantWriteForWhatTheLogGrewInAnHour(long logged) throws IOException {
+    RecordedMachine machine = new RecordedMachine(root);
+    Disks disks = new Disks(machine.proc, machine.sys);
+    OpenFiles open = new OpenFiles(machine.proc, disks, Set.of("vda"));
+    ProcessAccounts accounts = new ProcessAccounts(machine.proc);
+    long data = 0;
+    long here = -1;
+    for (int minute = 0; minute <= 60; minute++) {
+      data += minute == 1 || minute == 60 ? DATA : 0;
+      machine.process(20, "database", 1, minute * logged + data, 0);
+      machine.writes(20, 3, "/var/log/database", minute * LOG);
+      machine.writes(20, 4, "/backup/data", data);
+      here =
+          accounts.read(minute * MINUTE, open, false).stream()
+              .filter(user -> user.pid() == 20)
+              .mapToLong((Usage user) -> user.amounts().writtenBytes())
+              .sum();
+    }
+
+    assertThat(here).isBetween(0L, LOG);
+  }
+}

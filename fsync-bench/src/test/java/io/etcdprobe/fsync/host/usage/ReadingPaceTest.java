@@ -1,0 +1,75 @@
+package io.etcdprobe.fsync.host.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.host.Amounts;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How often the accounts of all processes are read. */
+class ReadingPaceTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final long READING = 5_000_000;
+
+  private final ReadingPace pace = new ReadingPace();
+  private int readings;
+
+  /** Looks once a second at a disk with these megabytes a second. */
+  private int readings(int from, int until, int... megabytes) {
+    int before = readings;
+    for (int second = from; second < until; second++) {
+      long bytes = 1_000_000L * megabytes[second / 5 % megabytes.length];
+      if (pace.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0))) {
+        pace.read(second * SECOND, READING);
+        readings++;
+      }
+    }
+    return readings - before;
+  }
+
+  @Test
+  void shouldReadRarelyWhileTheLoadIsAsAlways() {
+    readings(0, 15, 5, 7);
+
+    assertThat(readings(15, 195, 5, 7)).isBetween(4, 5);
+  }
+
+  @Test
+  void shouldReadEachSecondWhenTheDiskGetsBusier() {
+    readings(0, 120, 5);
+
+    assertThat(readings(120, 130, 40)).isBetween(9, 10);
+  }
+
+  @Test
+  void shouldSpendLittleOnADiskThatIsBusierAgainAndAgain() {
+    for (int second = 0; second < 3600; second++) {
+      long bytes = second % 40 < 5 ? 60_000_000 : 0;
+      if (pace.due(second * SECOND, false, new Amounts(bytes, 0, SECOND / 2, 0))) {
+        pace.read(second * SECOND, READING);
+        readings++;
+      }
+    }
+
+    assertThat(readings * READING).isLessThan(3600 * SECOND / 3900);
+  }
+
+  /** Neither the usual writes nor the processors use up the reading that is made at once. */
+  @Test
+  void shouldReadAtTheBeginOfAJobOnTheDiskOfABusyMachine() {
+    ReadingPace costly = new ReadingPace();
+    List<Integer> read = new ArrayList<>();
+    for (int second = 0; second < 14; second++) {
+      Amounts used =
+          new Amounts(second < 10 ? 20_000_000 : 60_000_000, 0, second < 3 ? 0 : 2_000_000_000, 0);
+      if (costly.due(second * 1_000_000_000L, false, second == 0 ? Amounts.NONE : used)) {
+        costly.read(second * 1_000_000_000L, 100_000_000);
+        read.add(second);
+      }
+    }
+
+    assertThat(read).containsExactly(0, 3, 5, 10);
+  }
+}

@@ -1,0 +1,433 @@
+package io.etcdprobe.fsync.host.usage;
+
+import static io.etcdprobe.fsync.host.usage.RecordedMachine.CONTAINER;
+import static io.etcdprobe.fsync.host.usage.RecordedMachine.POD;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reads trees as kernels, systemd and container runtimes have them, while a job writes. */
+class UsageReaderTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final Instant START = Instant.parse("2026-12-21T02:00:00Z");
+
+  /** When the job begins, and when the member has its first stall. */
+  private static final int BEGIN = 60;
+
+  private static final int STALL = 64;
+  private static final long BYTES = 30_000_000;
+  private static final String NOT_ALL =
+      "The disk was used more than before; the processes' accounts do not show by whom,"
+          + " as etcd-probe may not read all of them";
+
+  @TempDir Path root;
+  private RecordedMachine machine;
+
+  /** What changes in the trees with each second. */
+  private interface Job {
+    void after(int seconds) throws IOException;
+  }
+
+  @BeforeEach
+  void makeMachine() throws IOException {
+    machine = new RecordedMachine(root);
+    machine.process(10, "etcd", 1, 1_000_000, 100);
+    machine.writes(10, "/var/lib/etcd/wal");
+  }
+
+  /** Plays a minute of peace and ten seconds of the job, and returns what is added to a finding. */
+  private String play(Cause cause, Job job) throws IOException {
+    return play(cause, machine.reader(), job);
+  }
+
+  private String play(Cause cause, UsageReader reader, Job job) throws IOException {
+    String text = "";
+    for (int second = 1; second <= BEGIN + 10; second++) {
+      int since = Math.max(0, second - BEGIN);
+      job.after(since);
+      reader.look(
+          machine.second(since > 0 ? BYTES : 100_000, since > 0 ? 2 * SECOND : SECOND / 10),
+          second * SECOND);
+      List<Finding> findings =
+          second < STALL
+              ? List.of()
+              : List.of(
+                  new Finding(
+                      "m1",
+                      cause,
+                      Severity.WARNING,
+                      START.plusSeconds(STALL),
+                      "slow",
+                      List.of(),
+                      ""));
+      WatchReport report =
+          new WatchReport(
+              START.plusSeconds(second),
+              WatchStatus.of(findings),
+              new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
+              List.of(),
+              List.of(),
+              findings,
+              null,
+              null);
+      WatchReport completed = reader.complete(report, "m1", second * SECOND);
+      text = findings.isEmpty() ? "" : completed.findings().getFirst().text();
+    }
+    return text.replaceFirst("^slow(?:\\. )?", "");
+  }
+
+  @Test
+  void saysThatAProcessWithTooManyFilesWasNotExamined() throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              machine.process(20, "backup", 1, seconds * BYTES, 0);
+              for (int file = 3; seconds == 1 && file < 2100; file++) {
+                machine.writes(20, file, "/var/backup", 0);
+              }
+            });
+
+    assertThat(found)
+        .startsWith("Meanwhile backup wrote")
+        .contains("(low confidence). Some processes or cgroups were not examined");
+  }
+
+  /** A process that writes in each second of the job, by the kernel's counter and by its calls. */
+  private void writer(int pid, String name, int seconds, long counted, long bytes, long calls)
+      throws IOException {
+    machine.dirty(0);
+    machine.process(pid, name, 1, seconds * counted, 0);
+    machine.calls(pid, seconds * bytes, seconds * calls);
+    machine.writes(pid, "/var/" + name);
+  }
+
+  /** Linux counts a folio of 2 MB for each 4 KiB that these databases overwrite. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 12})
+  void namesTheBackupBesideDatabasesWithInflatedCounters(int databases) throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              for (int i = 0; i < databases; i++) {
+                writer(30 + i, "db" + i, seconds, 100 * 2_000_000, 100 * 4096, 100);
+              }
+              long rest = BYTES - databases * 100 * 4096L;
+              writer(20, "backup", seconds, rest, rest, 10);
+            });
+
+    assertThat(found).startsWith("Meanwhile backup wrote").doesNotContain("db", "low confidence");
+  }
+
+  @Test
+  void namesAWriterThatUsesMappedMemoryOrAsynchronousIo() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "qemu", seconds, BYTES, 800, 100)))
+        .startsWith("Meanwhile qemu wrote 30 MB/s")
+        .doesNotContain("low confidence");
+  }
+
+  @Test
+  void hasLowConfidenceInACounterFarAboveWhatTheDiskReceived() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, seconds -> writer(20, "db", seconds, 10 * BYTES, 4096, 150)))
+        .endsWith("(low confidence)");
+  }
+
+  @Test
+  void shouldNameAProcessWithItsUnit() throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              if (seconds > 0) {
+                machine.process(20, "nightly (1)\nx", 1, seconds * BYTES, 0);
+                machine.group(20, "0::/system.slice/backup.service\n");
+                machine.writes(20, "/var/backup");
+              }
+            });
+
+    assertThat(found)
+        .isEqualTo(
+            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100 % of"
+                + " all, beginning 4 s before (medium confidence)");
+  }
+
+  /** systemd and container runtimes move a process to its group after they have started it. */
+  @Test
+  void shouldNameTheUnitOfAProcessThatWasReadBeforeItWasMovedThere() throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              if (seconds > 0) {
+                machine.process(20, "tar", 1, seconds * BYTES, 0);
+                String unit = seconds == 1 ? "containerd" : "backup";
+                machine.group(20, "0::/system.slice/" + unit + ".service\n");
+                machine.writes(20, "/var/backup");
+              }
+            });
+
+    assertThat(found)
+        .startsWith("Meanwhile tar (backup.service) wrote 30 MB/s")
+        .doesNotContain("containerd");
+  }
+
+  /** Both disks together receive twice what the processes write. */
+  @Test
+  void shouldCountAWriteToAMirrorOnce() throws IOException {
+    machine.mirror();
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              machine.process(20, "backup", 1, seconds * BYTES / 2, 0);
+              machine.writes(20, "/var/backup");
+            });
+
+    assertThat(found).startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100 % of all");
+  }
+
+  @Test
+  void shouldNotNameWhoWritesToAnotherDisk() throws IOException {
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              machine.process(20, "innocent", 1, seconds * 10 * BYTES, 0);
+              machine.writes(20, "/backup/x");
+            });
+
+    assertThat(found)
+        .isEqualTo(
+            "The disk was used more than before; the processes\' accounts do not show by whom");
+  }
+
+  @Test
+  void shouldNotNameTheShellForItsEndedChild() throws IOException {
+    machine.process(30, "bash", 1, 0, 0);
+    machine.writes(30, "/var/log/x");
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              if (seconds > 0 && seconds < 6) {
+                machine.process(31, "backup", 30, seconds * BYTES, 0);
+                machine.writes(31, "/var/backup");
+              } else if (seconds == 6) {
+                machine.remove(machine.proc.resolve("31"));
+                machine.process(30, "bash", 1, 5 * BYTES + 1000, 0);
+              }
+            });
+
+    assertThat(found).startsWith("Meanwhile backup wrote 30 MB/s").doesNotContain("bash");
+  }
+
+  @Test
+  void shouldNameWhoTookTheProcessors() throws IOException {
+    String found =
+        play(
+            Cause.CPU_STARVED,
+            seconds -> {
+              machine.process(20, "stress", 1, 0, seconds * 190L);
+              machine.group(20, "0::/user.slice/user-0.slice/session-1.scope\n");
+            });
+
+    assertThat(found)
+        .isEqualTo(
+            "Meanwhile stress (session-1.scope) used 1.9 processors, 95 % of all, beginning 4 s"
+                + " before (medium confidence)");
+  }
+
+  /** Without the right to read /proc/PID/io, as in a pod with the host's control groups. */
+  private void hideProcesses() throws IOException {
+    machine.remove(machine.proc.resolve("2"));
+    machine.remove(machine.proc.resolve("10"));
+  }
+
+  @Test
+  void shouldNameAPodByTheGroupsOfVersion2() throws IOException {
+    hideProcesses();
+    String pods = "kubepods.slice/kubepods-burstable.slice/";
+    Path pod =
+        machine.groups.resolve(pods + "kubepods-burstable-pod" + POD.replace('-', '_') + ".slice");
+    RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
+    Files.createDirectories(machine.logs.resolve("containers"));
+    Files.createSymbolicLink(
+        machine.logs.resolve("containers/nightly-1_jobs_backup-" + CONTAINER + ".log"),
+        Path.of("/var/log/pods/x"));
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              String stat =
+                  "254:16 rbytes=0 wbytes=%1$d00 rios=0 wios=1 dbytes=0 dios=0\n"
+                      + "254:0 rbytes=0 wbytes=%1$d rios=0 wios=1 dbytes=0 dios=0\n";
+              Path container = pod.resolve("cri-containerd-" + CONTAINER + ".scope");
+              RecordedMachine.write(container.resolve("io.stat"), stat.formatted(seconds * BYTES));
+              RecordedMachine.write(pod.resolve("io.stat"), stat.formatted(seconds * BYTES));
+              RecordedMachine.write(container.resolve("cpu.stat"), "usage_usec 12\n");
+            });
+
+    assertThat(found)
+        .isEqualTo(
+            "Meanwhile container backup of pod jobs/nightly-1 wrote 30 MB/s to the same device,"
+                + " 100 % of all, beginning 4 s before (medium confidence)");
+  }
+
+  /** Version 2 may be mounted beside, for systemd alone. */
+  @Test
+  void shouldNameAUnitByTheGroupsOfVersion1() throws IOException {
+    hideProcesses();
+    Path unified = machine.groups.resolve("unified");
+    RecordedMachine.write(unified.resolve("cgroup.controllers"), "");
+    RecordedMachine.write(unified.resolve("system.slice/backup.service/cgroup.procs"), "20\n");
+    Path blkio = machine.groups.resolve("blkio");
+    RecordedMachine.write(blkio.resolve("release_agent"), "");
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds ->
+                RecordedMachine.write(
+                    blkio.resolve(
+                        "system.slice/backup.service/blkio.throttle.io_service_bytes_recursive"),
+                    "254:0 Read 0\n254:0 Write " + seconds * BYTES + "\nTotal 1\n"));
+
+    assertThat(found)
+        .isEqualTo(
+            "Meanwhile backup.service wrote 30 MB/s to the same device, 100 % of all, beginning 4 s"
+                + " before (medium confidence)");
+  }
+
+  /** systemd gives units an account of disks only if one asks for it. */
+  @Test
+  void shouldNameTheSliceIfItsUnitsHaveNoAccounts() throws IOException {
+    hideProcesses();
+    RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
+    Path slice = machine.groups.resolve("system.slice");
+    String found =
+        play(
+            Cause.DISK_SLOW,
+            seconds -> {
+              RecordedMachine.write(
+                  slice.resolve("io.stat"), "254:0 rbytes=0 wbytes=" + seconds * BYTES + "\n");
+              RecordedMachine.write(slice.resolve("a.service/cpu.stat"), "usage_usec 5\n");
+            });
+
+    assertThat(found).startsWith("Meanwhile system.slice wrote 30 MB/s to the same device");
+  }
+
+  @Test
+  void shouldSayThatItSeesNobodyInAContainerOfItsOwn() throws IOException {
+    hideProcesses();
+    RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "cpu io memory\n");
+    RecordedMachine.write(machine.groups.resolve("cgroup.type"), "domain\n");
+
+    assertThat(play(Cause.DISK_SLOW, seconds -> {}))
+        .isEqualTo(
+            "The disk was used more than before; the processes\' accounts do not show by whom,"
+                + " as etcd-probe may not read all of them");
+  }
+
+  @Test
+  void shouldBearMalformedFiles() throws IOException {
+    RecordedMachine.write(machine.groups.resolve("cgroup.controllers"), "");
+    RecordedMachine.write(machine.groups.resolve("a.service/io.stat"), "254:0 wbytes=x\n\n254:0");
+    RecordedMachine.write(machine.proc.resolve("40/stat"), "40 (");
+    RecordedMachine.write(machine.proc.resolve("41/stat"), "");
+    RecordedMachine.write(machine.proc.resolve("42/stat"), "42 (x) S");
+    RecordedMachine.write(machine.proc.resolve("uptime"), "?");
+
+    assertThat(play(Cause.DISK_SLOW, seconds -> {}))
+        .isEqualTo(
+            "The disk was used more than before; the processes\' accounts do not show by whom");
+  }
+
+  /**
+   * With hidepid=1 the folders of other users' processes cannot be read, with 2 they are missing.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void shouldSayThatHidepidHidesProcesses(int hidepid) throws IOException {
+    hideProcesses();
+    machine.process(50, "etcd-probe", 1, 0, 0);
+    if (hidepid == 1) {
+      Files.createDirectory(machine.proc.resolve("2"));
+      Files.createDirectory(machine.proc.resolve("10"));
+    }
+
+    assertThat(play(Cause.DISK_SLOW, seconds -> {})).isEqualTo(NOT_ALL);
+  }
+
+  /** Root opens a file of any mode, so the file io is missing here: to open it fails as well. */
+  private void jobOfAnotherUser(int seconds) throws IOException {
+    machine.process(20, "backup", 1, seconds * BYTES, seconds * 190L);
+    Files.delete(machine.proc.resolve("20/io"));
+    Files.deleteIfExists(machine.proc.resolve("10/io"));
+  }
+
+  @Test
+  void shouldSayThatItMayNotReadWhatOthersWrite() throws IOException {
+    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+  }
+
+  @Test
+  void shouldNameWhoTookTheProcessorsThoughItsWritesAreUnreadable() throws IOException {
+    assertThat(play(Cause.CPU_STARVED, this::jobOfAnotherUser))
+        .startsWith("Meanwhile backup used 1.9 processors");
+  }
+
+  @Test
+  void shouldNotRelyOnGroupsOfVersion1ThatDoNotCountTheDisk() throws IOException {
+    Path blkio = machine.groups.resolve("blkio");
+    RecordedMachine.write(blkio.resolve("release_agent"), "");
+    for (Path group : List.of(blkio, blkio.resolve("backup.service"))) {
+      RecordedMachine.write(
+          group.resolve("blkio.throttle.io_service_bytes_recursive"), "Total 0\n");
+    }
+
+    assertThat(play(Cause.DISK_SLOW, this::jobOfAnotherUser)).isEqualTo(NOT_ALL);
+  }
+
+  /** The reader asks for its cost between the totals and the accounts. Then the job writes. */
+  @Test
+  void shouldNameWhoWroteWhileTheAccountsWereRead() throws IOException {
+    machine.dirty(0);
+    AtomicInteger second = new AtomicInteger();
+    LongSupplier cost =
+        () -> {
+          try {
+            if (second.get() > BEGIN - 20) {
+              machine.process(20, "shipper", 1, 10 * BYTES, 0);
+              machine.writes(20, "/var/buffer");
+              machine.dirty(10 * BYTES);
+            }
+            return 0;
+          } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+          }
+        };
+    UsageReader reader =
+        new UsageReader(machine.proc, machine.sys, machine.groups, machine.logs, cost);
+
+    assertThat(play(Cause.DISK_SLOW, reader, seconds -> second.incrementAndGet()))
+        .startsWith("Meanwhile shipper wrote");
+  }
+}

@@ -1,0 +1,45 @@
+package io.etcdprobe.core.attribution.keys;
+
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cluster committed according to a member's metrics, including what no key watch sees.
+ *
+ * @param entriesPerSecond committed Raft entries, 0 or more
+ * @param v2WritesPerSecond writes to the v2 store, 0 or more
+ */
+public record RaftTraffic(double entriesPerSecond, double v2WritesPerSecond) {
+
+  /**
+   * Entries per second that need no explanation. Each sidecar and each watch commits a few to
+   * measure latency.
+   */
+  private static final double BACKGROUND = 20;
+
+  /**
+   * Returns the rates between two readings; null if the member restarted or lacks the metric.
+   *
+   * @param nanos time between the readings, above 0
+   */
+  public static @Nullable RaftTraffic between(
+      MetricsReading first, MetricsReading last, long nanos) {
+    double entries = last.growth(EtcdMetric.PROPOSALS_COMMITTED, first);
+    if (Double.isNaN(entries) || !last.sameProcess(first)) {
+      return null;
+    }
+    double v2Writes =
+        last.growthByLabel(EtcdMetric.V2_WRITES, first).values().stream()
+            .mapToDouble(Double::doubleValue)
+            .sum();
+    double seconds = nanos / 1e9;
+    return new RaftTraffic(entries / seconds, v2Writes / seconds);
+  }
+
+  /** Returns whether most entries are neither changes that the watch saw nor v2 writes. */
+  public boolean mostlyUnseenBy(KeyActivity watched) {
+    double known = watched.putsPerSecond() + watched.deletesPerSecond() + v2WritesPerSecond;
+    return entriesPerSecond - known > Math.max(BACKGROUND, known);
+  }
+}

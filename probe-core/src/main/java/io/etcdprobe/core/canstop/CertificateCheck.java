@@ -1,0 +1,64 @@
+package io.etcdprobe.core.canstop;
+
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks that the member can reconnect to its peers. Open connections outlive their certificates,
+ * so a cluster with expired ones works until a member restarts. etcd reads the files at each
+ * handshake, so a renewed certificate counts at once.
+ */
+final class CertificateCheck {
+
+  /** A certificate must be valid for as long as a reboot may take. */
+  private static final Duration RESTART = Duration.ofMinutes(15);
+
+  private CertificateCheck() {}
+
+  static List<StopReason> check(
+      Instant now, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
+    // A member that is already out has no connections to lose.
+    if (!purpose.stops() || purpose.removes() || !member.serves()) {
+      return List.of();
+    }
+    List<StopReason> reasons = new ArrayList<>();
+    for (MemberAvailability each : cluster.members()) {
+      if (each.peerTls() && (each.equals(member) || each.votes())) {
+        check(now, each).ifPresent(reasons::add);
+      }
+    }
+    return reasons;
+  }
+
+  private static Optional<StopReason> check(Instant now, MemberAvailability member) {
+    String subject = "the peer certificate of " + member.name();
+    PeerCertificate certificate = member.certificate();
+    if (certificate == null) {
+      return Optional.of(
+          member.certificateError() == null
+              ? StopReason.unknown(subject + " has not been read yet", null)
+              : StopReason.unknown(
+                  subject + " could not be read: " + member.certificateError(),
+                  "run can-stop on a member's node, or ask its sidecar with --sidecar"));
+    }
+    if (!certificate.verified()) {
+      return Optional.empty();
+    }
+    if (certificate.notAfter().isBefore(now.plus(RESTART))) {
+      String expires = certificate.notAfter().isBefore(now) ? " expired at " : " expires at ";
+      return Optional.of(
+          StopReason.no(
+              subject + expires + certificate.notAfter(),
+              "renew it first, or the member cannot rejoin"));
+    }
+    return certificate.notBefore().isAfter(now)
+        ? Optional.of(
+            StopReason.no(
+                subject + " is not valid before " + certificate.notBefore(), "check the clocks"))
+        : Optional.empty();
+  }
+}

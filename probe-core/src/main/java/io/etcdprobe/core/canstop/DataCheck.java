@@ -1,0 +1,56 @@
+package io.etcdprobe.core.canstop;
+
+import java.util.List;
+
+/**
+ * Refuses a stop while members hold different data, because more clients would then read the wrong
+ * copy, and the right one could be lost. Only a member that differs from a majority may be stopped.
+ */
+final class DataCheck {
+
+  private DataCheck() {}
+
+  static List<StopReason> check(ClusterAvailability cluster, MemberAvailability member) {
+    if (isOutlier(cluster, member)) {
+      return List.of(
+          StopReason.note(
+              "its data differs from that of "
+                  + MemberAvailability.names(differing(cluster, member)),
+              "save a snapshot of it first, in case its copy is the right one"));
+    }
+    List<MemberAvailability> outliers =
+        cluster.members().stream().filter(each -> isOutlier(cluster, each)).toList();
+    if (!outliers.isEmpty()) {
+      String names = MemberAvailability.names(outliers);
+      return List.of(
+          StopReason.no(
+              "the data of " + names + " differs from that of the majority",
+              "replace " + names + " first"));
+    }
+    if (cluster.members().stream().anyMatch(each -> !each.differsFrom().isEmpty())) {
+      return List.of(
+          StopReason.no(
+              "the members hold different data, and no majority agrees",
+              "compare them with etcdctl endpoint hashkv --cluster"));
+    }
+    return cluster.comparing()
+        ? List.of(StopReason.unknown("the members' data is still being compared", null))
+        : List.of();
+  }
+
+  /** Returns whether a majority of the voters differs from the member, and not from each other. */
+  static boolean isOutlier(ClusterAvailability cluster, MemberAvailability member) {
+    List<MemberAvailability> others = differing(cluster, member);
+    return others.stream()
+        .map(
+            one -> others.stream().filter(other -> !one.differsFrom().contains(other.id())).count())
+        .anyMatch(agreeing -> 2 * agreeing > cluster.voters().size());
+  }
+
+  private static List<MemberAvailability> differing(
+      ClusterAvailability cluster, MemberAvailability member) {
+    return cluster.voters().stream()
+        .filter(other -> other.id() != null && member.differsFrom().contains(other.id()))
+        .toList();
+  }
+}

@@ -1,0 +1,208 @@
+package io.etcdprobe.core.canstop;
+
+import static io.etcdprobe.core.canstop.MemberAvailability.names;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that enough voting members remain without this one. A majority of all listed voters has to
+ * confirm each write, including those that are down or were never started (Raft, section 5.3).
+ */
+final class QuorumCheck {
+
+  private final ClusterAvailability cluster;
+  private final MemberAvailability member;
+  private final StopPurpose purpose;
+  private final Instant notBefore;
+
+  /** The voters, including the member if it votes. */
+  private final List<MemberAvailability> voters;
+
+  private final List<MemberAvailability> others;
+
+  /** The quorum now, and after the member was stopped or removed. */
+  private final int needed;
+
+  private final int neededThen;
+
+  /**
+   * @param notBefore readings that were requested earlier prove nothing
+   */
+  QuorumCheck(
+      ClusterAvailability cluster,
+      MemberAvailability member,
+      StopPurpose purpose,
+      Instant notBefore) {
+    this.cluster = cluster;
+    this.member = member;
+    this.purpose = purpose;
+    this.notBefore = notBefore;
+    voters = cluster.voters();
+    others = voters.stream().filter(voter -> !voter.equals(member)).toList();
+    needed = quorum(voters);
+    neededThen = purpose.removes() ? quorum(others) : needed;
+  }
+
+  private static int quorum(List<MemberAvailability> voters) {
+    return voters.size() / 2 + 1;
+  }
+
+  /** Returns the reasons against the stop, and notes. */
+  List<StopReason> check() {
+    if (cluster.listError() != null) {
+      return List.of(StopReason.unknown(cluster.listError(), null));
+    }
+    List<StopReason> broken = lacking(voters, needed, "the cluster has no proven quorum: ");
+    if (!broken.isEmpty()) {
+      return broken;
+    }
+    if (voters.stream().noneMatch(voter -> voter.leader() && voter.votes())) {
+      String text = "the cluster has no working leader";
+      return List.of(
+          voters.stream().anyMatch(QuorumCheck::unchecked)
+              ? StopReason.unknown(text, null)
+              : StopReason.no(text, null));
+    }
+    return member.learner() ? List.of() : purpose.stops() ? stopped() : defragmented();
+  }
+
+  private List<StopReason> stopped() {
+    if (others.isEmpty()) {
+      return List.of(
+          StopReason.no(
+              "it is the only voting member, so "
+                  + (purpose.removes() ? "the data would be lost" : "etcd would be unavailable"),
+              "add members first, or plan downtime"));
+    }
+    List<StopReason> lacking = lacking(others, neededThen, "");
+    if (!lacking.isEmpty()) {
+      return lacking;
+    }
+    List<MemberAvailability> able = where(others, MemberAvailability::keepsUp);
+    if (able.size() < neededThen) {
+      List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
+      return List.of(
+          StopReason.no(
+              "the remaining members are too slow to carry the cluster: " + impairments(slow),
+              null));
+    }
+    List<StopReason> reasons = new ArrayList<>(stale(able, neededThen));
+    if (member.leader()) {
+      reasons.addAll(ElectionCheck.check(cluster, able, neededThen, notBefore));
+    }
+    List<MemberAvailability> impaired = where(able, voter -> voter.impairment() != null);
+    if (able.size() - impaired.size() < neededThen) {
+      reasons.add(StopReason.note("writes will depend on " + impairments(impaired), null));
+    }
+    if (purpose.removes() && member.votes() && serving(others) == neededThen) {
+      reasons.add(
+          StopReason.note(
+              "the remaining cluster of " + others.size() + " tolerates no failure",
+              "add the replacement soon, as a learner, and promote it"));
+    }
+    return reasons;
+  }
+
+  private List<StopReason> defragmented() {
+    List<MemberAvailability> busy =
+        where(others, voter -> voter.service().state() == ServingState.DEFRAGMENTING);
+    if (!busy.isEmpty()) {
+      return List.of(StopReason.no(states(busy), null));
+    }
+    List<StopReason> reasons =
+        new ArrayList<>(stale(where(voters, MemberAvailability::votes), needed));
+    if (serving(others) < needed) {
+      reasons.add(
+          StopReason.note(
+              (serving(others) == 0
+                      ? "no other member"
+                      : "only " + names(where(others, MemberAvailability::votes)))
+                  + " serves requests meanwhile",
+              "do it at a quiet time"));
+    }
+    return reasons;
+  }
+
+  /** Returns a reason if fewer than a quorum of these voters are proven by recent readings. */
+  private List<StopReason> stale(List<MemberAvailability> them, int quorum) {
+    List<MemberAvailability> stale =
+        where(
+            them,
+            voter ->
+                Objects.requireNonNullElse(voter.service().since(), Instant.MIN)
+                    .isBefore(notBefore));
+    return them.size() - stale.size() >= quorum
+        ? List.of()
+        : List.of(StopReason.unknown("there are no current readings of " + names(stale), null));
+  }
+
+  /** Returns why these voters are not enough; empty if they are. */
+  private List<StopReason> lacking(List<MemberAvailability> them, int quorum, String prefix) {
+    int serving = serving(them);
+    if (serving >= quorum) {
+      return List.of();
+    }
+    String why = states(where(them, voter -> !voter.votes()));
+    String verb = them.equals(voters) ? (serving == 1 ? "serves" : "serve") : "would remain";
+    String text = prefix + count(serving, them, verb, quorum) + (why.isEmpty() ? "" : ": " + why);
+    return List.of(
+        serving + where(them, QuorumCheck::unchecked).size() >= quorum
+            ? StopReason.unknown(text, null)
+            : StopReason.no(text, null));
+  }
+
+  /** Returns why the member may be stopped. */
+  String margin() {
+    if (member.learner()) {
+      return "it does not vote";
+    }
+    return purpose.stops()
+        ? count(serving(others), others, "remain", neededThen)
+        : count(serving(voters), voters, "serve", needed);
+  }
+
+  private String count(int serving, List<MemberAvailability> them, String verb, int quorum) {
+    return "%d of %d voting members %s, and %d %s needed"
+        .formatted(
+            serving,
+            (purpose.removes() ? them : voters).size(),
+            verb,
+            quorum,
+            quorum == 1 ? "is" : "are");
+  }
+
+  private static boolean unchecked(MemberAvailability voter) {
+    return voter.service().state() == ServingState.UNKNOWN;
+  }
+
+  private static int serving(List<MemberAvailability> voters) {
+    return where(voters, MemberAvailability::votes).size();
+  }
+
+  private static List<MemberAvailability> where(
+      List<MemberAvailability> members, Predicate<MemberAvailability> wanted) {
+    return members.stream().filter(wanted).toList();
+  }
+
+  private static String states(List<MemberAvailability> members) {
+    return members.stream()
+        .map(
+            each ->
+                each.name()
+                    + " "
+                    + each.service().state().text()
+                    + (each.service().error() == null ? "" : " (" + each.service().error() + ")"))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String impairments(List<MemberAvailability> members) {
+    return members.stream()
+        .map(each -> each.name() + " (" + Objects.requireNonNull(each.impairment()).text() + ")")
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,143 @@
+package io.etcdprobe.core.canstop;
+
+import io.etcdprobe.core.watch.member.V2Store;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the target version of an upgrade or rollback starts on the member's data and can join
+ * the others.
+ *
+ * <p>etcd compares its own minor version with the cluster version, which rises only once all
+ * members run the new one (membership/cluster.go, mustDetectDowngrade). Until then a member can be
+ * rolled back. The other rules are from etcd's upgrade and downgrade guides.
+ */
+final class VersionCheck {
+
+  /** The release that all members need before the upgrade to a minor version. */
+  private static final Map<String, EtcdVersion> REQUIRED_BEFORE =
+      Map.of("3.6", new EtcdVersion(3, 5, 26), "3.7", new EtcdVersion(3, 6, 11));
+
+  /** The first minor version that refuses content in the v2 store. */
+  private static final EtcdVersion WITHOUT_V2 = new EtcdVersion(3, 6, 0);
+
+  /** The first release with --next-cluster-version-compatible that joins a 3.5 cluster. */
+  private static final EtcdVersion JOINS_35 = new EtcdVersion(3, 4, 32);
+
+  private VersionCheck() {}
+
+  static List<StopReason> check(
+      ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
+    EtcdVersion target = purpose.version();
+    if (target == null) {
+      return List.of();
+    }
+    EtcdVersion agreed = parse(cluster.version() + ".0");
+    EtcdVersion series = target.firstOfSeries();
+    if (agreed != null && series.compareTo(agreed) < 0) {
+      return List.of(downgrade(agreed, target));
+    }
+    EtcdVersion storage = parse(member.storageVersion());
+    if (storage != null && series.compareTo(storage.firstOfSeries()) < 0) {
+      return List.of(
+          StopReason.no(
+              "its data still has the format of " + storage.series(),
+              "wait until etcdctl endpoint status shows the storage version " + target.series()));
+    }
+    return series.equals(agreed) ? List.of() : upgrade(cluster, member, target);
+  }
+
+  private static List<StopReason> upgrade(
+      ClusterAvailability cluster, MemberAvailability member, EtcdVersion target) {
+    List<StopReason> reasons = new ArrayList<>();
+    Map<EtcdVersion, List<MemberAvailability>> versions = new TreeMap<>();
+    for (MemberAvailability each : cluster.members()) {
+      EtcdVersion version = parse(each.version());
+      if (version == null) {
+        reasons.add(StopReason.unknown("the version of " + each.name() + " is unknown", null));
+      } else {
+        versions.computeIfAbsent(version, first -> new ArrayList<>()).add(each);
+      }
+    }
+    versions.forEach((version, members) -> reasons.addAll(follows(version, members, target)));
+    EtcdVersion own = parse(member.version());
+    if (own != null && target.compareTo(own.firstOfSeries()) < 0 && cluster.version() == null) {
+      reasons.add(
+          StopReason.unknown(
+              "a rollback depends on the cluster version, which only /metrics shows",
+              "pass --metrics-endpoints"));
+    }
+    if (own != null && own.compareTo(WITHOUT_V2) < 0 && target.compareTo(WITHOUT_V2) >= 0) {
+      reasons.addAll(v2Store(cluster, member));
+    }
+    return reasons;
+  }
+
+  private static @Nullable EtcdVersion parse(@Nullable String version) {
+    return version == null ? null : EtcdVersion.parse(version).orElse(null);
+  }
+
+  /** Returns why the target may not follow the version that these members run. */
+  private static List<StopReason> follows(
+      EtcdVersion version, List<MemberAvailability> members, EtcdVersion target) {
+    String run =
+        MemberAvailability.names(members) + (members.size() == 1 ? " runs " : " run ") + version;
+    if (target.major() != version.major() || target.minor() - version.minor() > 1) {
+      return List.of(
+          StopReason.no(
+              run + ", and an upgrade cannot skip a minor version",
+              "upgrade all members to %d.%d first"
+                  .formatted(version.major(), version.minor() + 1)));
+    }
+    EtcdVersion required = REQUIRED_BEFORE.get(target.series());
+    return required != null && version.compareTo(required) < 0
+        ? List.of(
+            StopReason.no(
+                run + ", from which etcd does not support an upgrade to " + target.series(),
+                "upgrade all members to " + required + " or later first"))
+        : List.of();
+  }
+
+  /** Returns the reason for a target below the cluster version. */
+  private static StopReason downgrade(EtcdVersion agreed, EtcdVersion target) {
+    String cluster = "the cluster version is " + agreed.series();
+    boolean previous = target.major() == agreed.major() && target.minor() == agreed.minor() - 1;
+    if (previous && target.series().equals(JOINS_35.series()) && target.compareTo(JOINS_35) >= 0) {
+      return StopReason.unknown(
+          cluster + ", so " + target + " starts only with --next-cluster-version-compatible",
+          "follow etcd's guide for the downgrade from 3.5 to 3.4");
+    }
+    return StopReason.no(
+        cluster + ", so " + target + " refuses to start",
+        previous && agreed.minor() >= 6
+            ? "run etcdctl downgrade enable " + target.series() + " first"
+            : "restore a snapshot from before the upgrade instead");
+  }
+
+  /** All members hold the same v2 store, so any member's v2 API shows it. */
+  private static List<StopReason> v2Store(ClusterAvailability cluster, MemberAvailability member) {
+    Set<V2Store> seen = EnumSet.noneOf(V2Store.class);
+    cluster.members().stream()
+        .flatMap(each -> Stream.ofNullable(each.v2Store()))
+        .forEach(seen::add);
+    String check = "etcdutl check v2store --data-dir DIR";
+    if (seen.contains(V2Store.IN_USE)) {
+      return List.of(
+          StopReason.no(
+              "the v2 store is in use, and etcd 3.6 refuses to start on it",
+              "move its clients to the v3 API and delete its keys, then run " + check));
+    }
+    return seen.contains(V2Store.EMPTY)
+        ? List.of()
+        : List.of(
+            StopReason.note(
+                "old keys in the v2 store would keep 3.6 from starting, and no v2 API shows them",
+                "once " + member.name() + " is stopped, run " + check));
+  }
+}

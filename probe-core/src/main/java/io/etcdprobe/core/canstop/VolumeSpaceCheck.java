@@ -1,0 +1,69 @@
+package io.etcdprobe.core.canstop;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks that a member's volumes have room for its start or its defragmentation. */
+final class VolumeSpaceCheck {
+
+  /** etcd reserves the next segment of its log when it starts (wal.go, SegmentSizeBytes). */
+  private static final long SEGMENT_BYTES = 64_000_000;
+
+  /** The database file grows in steps of about this size (bbolt, DefaultAllocSize). */
+  private static final long GROWTH_BYTES = 17_000_000;
+
+  private static final double MEGABYTE = 1e6;
+
+  private VolumeSpaceCheck() {}
+
+  static List<StopReason> check(MemberAvailability member, StopPurpose purpose) {
+    if (purpose.removes()) {
+      return List.of();
+    }
+    FreeSpace free = member.freeSpace();
+    Long data = free == null ? null : free.dataBytes();
+    Long wal = free == null ? null : free.walBytes();
+    Long inUse = member.dbInUseBytes();
+    // A defragmentation writes all that is in use to a new file before it deletes the old one.
+    long copied = purpose.stops() || inUse == null ? 0 : inUse;
+    long needed = copied + (wal == null ? SEGMENT_BYTES : GROWTH_BYTES);
+    String volume = wal == null ? "its volume" : "its database volume";
+    List<StopReason> reasons = new ArrayList<>();
+    if (wal != null && wal < SEGMENT_BYTES && purpose.stops()) {
+      reasons.add(tooFull("its WAL volume", wal, SEGMENT_BYTES, purpose));
+    }
+    if (data != null && data < needed) {
+      reasons.add(tooFull(volume, data, needed, purpose));
+    } else if (!purpose.stops() && inUse == null) {
+      reasons.add(StopReason.unknown("the size of its database is unknown", null));
+    } else if (data == null) {
+      String advice = "run can-stop as root on its node, or ask a sidecar that has a probe-dir";
+      // A running member needs room for a WAL segment at any time, but not for a large copy.
+      reasons.add(
+          copied > SEGMENT_BYTES
+              ? StopReason.unknown(
+                  "the defragmentation needs "
+                      + megabytes(needed)
+                      + ", and its free disk space cannot be seen from here",
+                  advice)
+              : StopReason.note("its free disk space was not checked", advice));
+    }
+    return reasons;
+  }
+
+  private static StopReason tooFull(String volume, long free, long needed, StopPurpose purpose) {
+    return new StopReason(
+        StopVerdict.NO,
+        "%s has %s free, and %s needs %s"
+            .formatted(
+                volume,
+                megabytes(free),
+                purpose.stops() ? "the start" : "the defragmentation",
+                megabytes(needed)),
+        "free some space first");
+  }
+
+  private static String megabytes(long bytes) {
+    return Math.round(bytes / MEGABYTE) + " MB";
+  }
+}

@@ -1,0 +1,96 @@
+package io.etcdprobe.core.common.latency;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.HdrHistogram.AbstractHistogram;
+
+/**
+ * Keeps the latencies of each interval, to compute at the end of a measurement how much the
+ * intervals differ ({@link SampleDependence}). The quantiles for that are known only then.
+ *
+ * <p>There are at most {@value #MOST} blocks. When there would be more, each two adjacent ones are
+ * merged, so a longer measurement has longer blocks. Use from one thread.
+ */
+public final class DependenceEstimator {
+
+  /** Most blocks that are kept. */
+  public static final int MOST = 64;
+
+  /** Each has pairs of a latency and its count, in ascending order. */
+  private final List<long[]> blocks = new ArrayList<>();
+
+  private int intervalsEach = 1;
+  private int intervalsInLast = 1;
+
+  /** Adds the next interval, also if nothing was recorded in it. */
+  public void add(AbstractHistogram interval) {
+    long[] pairs = pairs(interval);
+    if (intervalsInLast < intervalsEach) {
+      blocks.set(blocks.size() - 1, merged(blocks.getLast(), pairs));
+      intervalsInLast++;
+      return;
+    }
+    if (blocks.size() == MOST) {
+      for (int i = 0; i < MOST / 2; i++) {
+        blocks.set(i, merged(blocks.get(2 * i), blocks.get(2 * i + 1)));
+      }
+      blocks.subList(MOST / 2, MOST).clear();
+      intervalsEach *= 2;
+    }
+    blocks.add(pairs);
+    intervalsInLast = 1;
+  }
+
+  /** Returns the dependence of the latencies of the whole measurement. */
+  public SampleDependence alike(AbstractHistogram whole) {
+    long[] counts = blocks.stream().mapToLong(pairs -> over(pairs, 0)).toArray();
+    return new SampleDependence(
+        SampleDependence.of(counts, over(whole, 50)), SampleDependence.of(counts, over(whole, 99)));
+  }
+
+  private long[] over(AbstractHistogram whole, double percentile) {
+    long nanos = whole.highestEquivalentValue(whole.getValueAtPercentile(percentile));
+    return blocks.stream().mapToLong(pairs -> over(pairs, nanos)).toArray();
+  }
+
+  private static long over(long[] pairs, long nanos) {
+    long over = 0;
+    for (int i = 0; i < pairs.length; i += 2) {
+      over += pairs[i] > nanos ? pairs[i + 1] : 0;
+    }
+    return over;
+  }
+
+  private static long[] pairs(AbstractHistogram interval) {
+    LongStream.Builder pairs = LongStream.builder();
+    // HdrHistogram's iterators would begin at 0, thousands of empty buckets before the first value.
+    for (long nanos = interval.getMinValue();
+        nanos <= interval.getMaxValue();
+        nanos = interval.nextNonEquivalentValue(nanos)) {
+      long count = interval.getCountAtValue(nanos);
+      if (count > 0) {
+        pairs.add(interval.medianEquivalentValue(nanos)).add(count);
+      }
+    }
+    return pairs.build().toArray();
+  }
+
+  private static long[] merged(long[] one, long[] other) {
+    long[] merged = new long[one.length + other.length];
+    int i = 0;
+    int j = 0;
+    int end = 0;
+    while (i < one.length || j < other.length) {
+      boolean both = i < one.length && j < other.length && one[i] == other[j];
+      boolean first = j == other.length || (i < one.length && one[i] <= other[j]);
+      merged[end] = first ? one[i] : other[j];
+      merged[end + 1] = both ? one[i + 1] + other[j + 1] : first ? one[i + 1] : other[j + 1];
+      end += 2;
+      i += both || first ? 2 : 0;
+      j += both || !first ? 2 : 0;
+    }
+    return Arrays.copyOf(merged, end);
+  }
+}

@@ -1,0 +1,66 @@
+package io.etcdprobe.core.common.latency;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
+import org.HdrHistogram.Histogram;
+
+/** HdrHistogram's V2 compressed encoding as Base64. */
+final class EncodedHistogram {
+
+  /** Cookie, length of the counts, offset, digits, lowest and highest value, ratio (V2 header). */
+  private static final int HEADER_BYTES = 40;
+
+  private static final int COMPRESSED_HEADER_BYTES = 8;
+
+  private EncodedHistogram() {}
+
+  static String encode(Histogram histogram) {
+    ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+    int length = histogram.encodeIntoCompressedByteBuffer(buffer);
+    return Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
+  }
+
+  /**
+   * Restores a histogram. The decoder allocates as much memory as the text specifies, so the range
+   * is compared with that of {@link LatencyRecorder} first.
+   *
+   * @throws IllegalArgumentException if the text is anything else
+   */
+  static Histogram decode(String text) {
+    byte[] bytes = Base64.getDecoder().decode(text);
+    Histogram ours = LatencyRecorder.emptyHistogram();
+    try {
+      requireOurs(bytes, ours);
+      Histogram read = Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(bytes), 0);
+      ours.add(read);
+      return ours;
+    } catch (DataFormatException | RuntimeException malformed) {
+      throw new IllegalArgumentException("a histogram is damaged", malformed);
+    }
+  }
+
+  private static void requireOurs(byte[] bytes, Histogram ours) throws DataFormatException {
+    Inflater inflater = new Inflater();
+    try {
+      inflater.setInput(
+          bytes, COMPRESSED_HEADER_BYTES, Math.max(0, bytes.length - COMPRESSED_HEADER_BYTES));
+      ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+      inflater.inflate(header.array());
+      header.getInt();
+      int countsBytes = header.getInt();
+      header.getInt();
+      if (countsBytes < 0
+          || countsBytes > ours.getNeededByteBufferCapacity()
+          || header.getInt() != LatencyRecorder.DIGITS
+          || header.getLong() != ours.getLowestDiscernibleValue()
+          || header.getLong() != ours.getHighestTrackableValue()) {
+        throw new IllegalArgumentException("not with our range");
+      }
+    } finally {
+      inflater.end();
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package io.etcdprobe.core.common.timing;
+
+/**
+ * The monotonic clock of every class that waits or measures time. Commands pass {@code
+ * System::nanoTime}; tests pass a scripted clock.
+ *
+ * <p>The clock returns ticks: nanoseconds from an arbitrary origin, which may be in the future. So
+ * a tick may be negative and may wrap. Only the difference of two ticks of the same clock is
+ * meaningful. Compare ticks by their difference: {@code due - now <= 0}, never {@code now >= due}.
+ * For the time of day use {@link java.time.InstantSource}.
+ */
+@FunctionalInterface
+public interface NanoClock {
+
+  /** Returns the present tick, nanoseconds. Allocates nothing; any thread may call it. */
+  long nanoTime();
+}

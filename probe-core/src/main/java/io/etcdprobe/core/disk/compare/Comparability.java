@@ -1,0 +1,249 @@
+package io.etcdprobe.core.disk.compare;
+
+import static java.util.stream.Collectors.joining;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.disk.WorkloadFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Whether runs can be compared at all, each with each other one, and what a reader of the
+ * comparison must know of each run beside the first.
+ */
+final class Comparability {
+
+  /** A disk that is written twice as often, or twice as much, may well answer differently. */
+  private static final double TOO_FAR = 2;
+
+  /** What differs by less is the same load: {@code --like} measures it each time. */
+  private static final double ALIKE = 1.1;
+
+  /** Above this, the longer run has seen things that the shorter one cannot have seen. */
+  private static final double MUCH_LONGER = 4;
+
+  /** kube-prometheus warns of as much steal. */
+  private static final double STEAL = 0.1;
+
+  /** Fewer pauses of a host explain no difference between two runs. */
+  private static final int HOST_STALLS = 3;
+
+  private final List<String> names;
+  private final List<DiskReport> runs;
+  private final List<String> notes = new ArrayList<>();
+
+  private Comparability(List<String> names, List<DiskReport> runs) {
+    this.names = names;
+    this.runs = runs;
+  }
+
+  /**
+   * Returns what a reader must know, one sentence each.
+   *
+   * @throws IncomparableException if a comparison would be nonsense
+   */
+  static List<String> notes(List<String> names, List<DiskReport> reports)
+      throws IncomparableException {
+    Comparability runs = new Comparability(names, reports);
+    for (int run = 0; run < names.size(); run++) {
+      runs.requireSamples(run);
+      for (int earlier = 0; earlier < run; earlier++) {
+        runs.requireOther(earlier, run);
+        runs.requireSameLoad(earlier, run);
+      }
+    }
+    runs.noteBusyHosts();
+    for (int run = 0; run < names.size(); run++) {
+      runs.noteEnd(run);
+      runs.noteOwnLimit(run);
+      if (run > 0) {
+        runs.noteLoad(run);
+        runs.noteLength(run);
+        runs.noteFileSystem(run);
+      }
+    }
+    return List.copyOf(runs.notes);
+  }
+
+  private void requireSamples(int run) throws IncomparableException {
+    DiskReport report = runs.get(run);
+    if (report.latency(Phase.WAL_FSYNC).isEmpty() || report.workload().measuredNanos() <= 0) {
+      throw new IncomparableException(
+          names.get(run) + " has no samples, so there is nothing to compare; run disk once more");
+    }
+  }
+
+  private void requireOther(int one, int other) throws IncomparableException {
+    DiskReport first = runs.get(one);
+    DiskReport second = runs.get(other);
+    if (first.start().equals(second.start())
+        && first.workload().equals(second.workload())
+        && first.target().equals(second.target())) {
+      throw new IncomparableException(
+          names.get(one)
+              + (names.get(one).equals(names.get(other))
+                  ? " is given twice"
+                  : " and " + names.get(other) + " are the same run")
+              + "; give the results of different runs");
+    }
+  }
+
+  private void requireSameLoad(int first, int second) throws IncomparableException {
+    WorkloadFacts one = runs.get(first).workload();
+    WorkloadFacts other = runs.get(second).workload();
+    String difference =
+        one.pattern() != other.pattern()
+            ? "--pattern " + one.pattern().key() + " and " + other.pattern().key()
+            : apart(perSecond(one), perSecond(other)) > TOO_FAR
+                ? "--rate " + rate(one) + " and " + rate(other)
+                : apart(one.sizeBytes(), other.sizeBytes()) > TOO_FAR
+                    ? "--size " + one.sizeBytes() + " and " + other.sizeBytes()
+                    : "";
+    if (!difference.isEmpty()) {
+      throw new IncomparableException(
+          names.get(first)
+              + " and "
+              + names.get(second)
+              + " cannot be compared: they were measured with "
+              + difference
+              + "; measure both alike");
+    }
+  }
+
+  private void noteLoad(int run) {
+    WorkloadFacts one = runs.getFirst().workload();
+    WorkloadFacts other = runs.get(run).workload();
+    if (apart(perSecond(one), perSecond(other)) > ALIKE) {
+      differ(run, "a --rate of " + rate(one), rate(other), "the load's");
+    }
+    if (apart(one.sizeBytes(), other.sizeBytes()) > ALIKE) {
+      differ(run, "a --size of " + one.sizeBytes(), "" + other.sizeBytes(), "the load's");
+    }
+    if (!one.timing().equals(other.timing())) {
+      notes.add(
+          names.get(run)
+              + " was judged for another heartbeat interval or election timeout than "
+              + names.getFirst()
+              + ", so their stalls are not compared");
+    }
+  }
+
+  /** An early end is no fault if the verdict was certain: the rest would have been the same. */
+  private void noteLength(int run) {
+    WorkloadFacts one = runs.getFirst().workload();
+    WorkloadFacts other = runs.get(run).workload();
+    WorkloadFacts shorter = one.measuredNanos() < other.measuredNanos() ? one : other;
+    if (apart(one.measuredNanos(), other.measuredNanos()) > MUCH_LONGER && !shorter.decided()) {
+      notes.add(
+          names.get(run)
+              + " measured for "
+              + LatencyText.of(other.measuredNanos())
+              + ", "
+              + names.getFirst()
+              + " for "
+              + LatencyText.of(one.measuredNanos())
+              + ": late effects, such as the end of a credit of writes, can only be in the longer"
+              + " one");
+    }
+  }
+
+  private void noteEnd(int run) {
+    if (runs.get(run).workload().interrupted()) {
+      notes.add(
+          names.get(run)
+              + " was ended by a signal after "
+              + LatencyText.of(runs.get(run).workload().measuredNanos())
+              + "; only this time counts");
+    }
+  }
+
+  private void noteOwnLimit(int run) {
+    if (runs.get(run).warnings().stream().anyMatch(each -> each.code().equals("io-limit"))) {
+      notes.add(
+          names.get(run)
+              + " was measured with a limit on its own writes: this limit, not the disk, may make"
+              + " it slower");
+    }
+  }
+
+  private void noteFileSystem(int run) {
+    TargetFacts one = runs.getFirst().target();
+    TargetFacts other = runs.get(run).target();
+    if (!one.fileSystem().equals(other.fileSystem())) {
+      differ(run, one.fileSystem(), other.fileSystem(), "the file system's");
+      return;
+    }
+    String only = without(one, other);
+    String otherOnly = without(other, one);
+    if (!only.equals(otherOnly)) {
+      differ(run, "the mount options " + only, otherOnly, "theirs");
+    }
+  }
+
+  private static String without(TargetFacts one, TargetFacts other) {
+    TreeSet<String> options = new TreeSet<>(one.mountOptions());
+    other.mountOptions().forEach(options::remove);
+    return options.isEmpty() ? "none of these" : String.join(",", options);
+  }
+
+  private void differ(int run, String first, String other, String whose) {
+    notes.add(
+        names.getFirst()
+            + " was measured with "
+            + first
+            + ", "
+            + names.get(run)
+            + " with "
+            + other
+            + ": part of the difference may be "
+            + whose);
+  }
+
+  /** One note for all runs, because a node that is busy once mostly is so each time. */
+  private void noteBusyHosts() {
+    String busy =
+        IntStream.range(0, runs.size())
+            .filter(run -> isBusy(runs.get(run)))
+            .mapToObj(names::get)
+            .collect(joining(", "));
+    if (!busy.isEmpty()) {
+      notes.add(
+          "processors were busy during "
+              + busy
+              + ": part of the latencies is not the disk's; measure on idle nodes, or each disk"
+              + " several times in turn");
+    }
+  }
+
+  /**
+   * Whether the processors were so busy that part of a run's latencies is not the disk's, or did
+   * not run the host at all, several times.
+   */
+  static boolean isBusy(DiskReport run) {
+    Double steal = run.host().stealRatio();
+    return (steal != null && steal >= STEAL)
+        || run.warnings().stream().anyMatch(warning -> warning.code().equals("cpu-contention"))
+        || run.stalls().stream().filter(stall -> stall.origin() == StallOrigin.HOST).count()
+            >= HOST_STALLS;
+  }
+
+  /** How many times the smaller value the larger one is; infinite if only one is 0. */
+  private static double apart(double one, double other) {
+    return one == other ? 1 : Math.max(one, other) / Math.min(one, other);
+  }
+
+  /** The rate of a run; 0 for as fast as possible. */
+  private static double perSecond(WorkloadFacts load) {
+    return load.ratePerSecond() == null ? 0 : load.ratePerSecond();
+  }
+
+  private static String rate(WorkloadFacts load) {
+    return load.ratePerSecond() == null ? "max" : LatencyText.significant(load.ratePerSecond());
+  }
+}

@@ -1,0 +1,71 @@
+package io.etcdprobe.core.disk.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.HdrHistogram.AbstractHistogram;
+import org.HdrHistogram.HistogramIterationValue;
+
+/**
+ * The latencies of a run as a continuous distribution: within a bucket of the histogram they are
+ * spread evenly.
+ */
+final class Distribution {
+
+  /** The edges of each bucket with samples, nanoseconds, ascending. */
+  private final double[] from;
+
+  private final double[] to;
+
+  /** The part of all samples up to the end of each bucket. */
+  private final double[] upTo;
+
+  Distribution(AbstractHistogram histogram) {
+    List<double[]> buckets = new ArrayList<>();
+    for (HistogramIterationValue value : histogram.recordedValues()) {
+      long nanos = value.getValueIteratedTo();
+      buckets.add(
+          new double[] {
+            histogram.lowestEquivalentValue(nanos),
+            histogram.nextNonEquivalentValue(nanos),
+            (double) value.getTotalCountToThisValue() / histogram.getTotalCount()
+          });
+    }
+    from = buckets.stream().mapToDouble(bucket -> bucket[0]).toArray();
+    to = buckets.stream().mapToDouble(bucket -> bucket[1]).toArray();
+    upTo = buckets.stream().mapToDouble(bucket -> bucket[2]).toArray();
+  }
+
+  double least() {
+    return Math.max(from[0], 0.5);
+  }
+
+  double most() {
+    return to[to.length - 1];
+  }
+
+  /** The part of all samples that took longer. */
+  double over(double nanos) {
+    int bucket = first(to, nanos);
+    if (bucket == to.length) {
+      return 0;
+    }
+    double before = bucket == 0 ? 0 : upTo[bucket - 1];
+    double within = Math.max(0, (nanos - from[bucket]) / (to[bucket] - from[bucket]));
+    return 1 - before - within * (upTo[bucket] - before);
+  }
+
+  /** The first place whose value is larger. */
+  private static int first(double[] ascending, double value) {
+    int low = 0;
+    int high = ascending.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (ascending[middle] > value) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+}

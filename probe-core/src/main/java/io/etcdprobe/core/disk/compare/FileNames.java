@@ -1,0 +1,24 @@
+package io.etcdprobe.core.disk.compare;
+
+import java.util.List;
+
+/** Names of files as short as they can be without being mistaken for each other. */
+final class FileNames {
+
+  private FileNames() {}
+
+  /** Leaves out the directories that all paths begin with. */
+  static List<String> of(List<String> paths) {
+    String shared = paths.getFirst();
+    for (String path : paths) {
+      int same = 0;
+      while (same < Math.min(shared.length(), path.length())
+          && shared.charAt(same) == path.charAt(same)) {
+        same++;
+      }
+      shared = shared.substring(0, same);
+    }
+    int begin = shared.lastIndexOf('/') + 1;
+    return paths.stream().map(path -> path.substring(begin)).toList();
+  }
+}

@@ -1,0 +1,145 @@
+package io.etcdprobe.core.disk.compare;
+
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.latency.SampleDependence;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.Bound;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.SequentialIops;
+import io.etcdprobe.core.disk.forecast.StallHistory;
+import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The figures of one run, prepared to be compared with those of many others. */
+final class RunFigures {
+
+  private static final double MINUTE_NANOS = 60e9;
+  private static final double SECOND_NANOS = 1e9;
+
+  /** Warnings of what forgets at a power cut what etcd confirmed, whatever the drive is. */
+  private static final Set<String> FORGETS = Set.of("tmpfs", "memory-device", "nobarrier");
+
+  private final DiskReport report;
+  private final boolean unsafe;
+  private final Map<ComparedQuantity, EventSample> events = new EnumMap<>(ComparedQuantity.class);
+  private final Map<ComparedQuantity, QuantileSample> quantiles =
+      new EnumMap<>(ComparedQuantity.class);
+
+  RunFigures(DiskReport report) {
+    this.report = report;
+    unsafe =
+        report.warnings().stream().anyMatch(warning -> FORGETS.contains(warning.code()))
+            || report.verdict().reasons().stream()
+                .anyMatch(reason -> reason.bound() == Bound.IO_ERROR);
+    if (report.workload().measuredNanos() > 0) {
+      events.put(
+          ComparedQuantity.LONG_STALLS, stalls(report.workload().timing().leadershipAtRiskNanos()));
+      events.put(ComparedQuantity.STALLS, stalls(0));
+    }
+    SampleDependence fsync = report.samplesPerIndependent().walFsync();
+    quantile(ComparedQuantity.WAL_FSYNC_P99, Phase.WAL_FSYNC, 0.99, fsync.p99());
+    quantile(
+        ComparedQuantity.BACKEND_COMMIT_P50,
+        Phase.BACKEND_COMMIT,
+        0.5,
+        report.samplesPerIndependent().backendCommit().p50());
+    quantile(ComparedQuantity.WAL_FSYNC_P50, Phase.WAL_FSYNC, 0.5, fsync.p50());
+  }
+
+  private void quantile(
+      ComparedQuantity figure, Phase phase, double quantile, @Nullable Double alike) {
+    LatencyProfile profile = report.latency(phase);
+    if (!profile.isEmpty()) {
+      quantiles.put(
+          figure, QuantileSample.of(profile, quantile, alike, report.workload().measuredNanos()));
+    }
+  }
+
+  /** Stalls of the node of at least this length. The report keeps only the longest of very many. */
+  private EventSample stalls(long leastNanos) {
+    List<Spell> spells =
+        report.stalls().stream()
+            .filter(stall -> stall.origin() != StallOrigin.PROBE && stall.nanos() >= leastNanos)
+            .map(stall -> new Spell(nanosSinceStart(stall), stall.nanos()))
+            .toList();
+    long measured = report.workload().measuredNanos();
+    int[] events =
+        new StallHistory(spells, measured, report.workload().counts().batches()).events();
+    double kept = report.stalls().size() / (double) Math.max(1, report.stallCount());
+    return new EventSample(
+        events.length == 0 ? 0 : events[events.length - 1] + 1,
+        measured / MINUTE_NANOS * (kept > 0 && leastNanos == 0 ? Math.min(1, kept) : 1));
+  }
+
+  /** The file is not trusted: a time in another age becomes the nearest long. */
+  private long nanosSinceStart(Stall stall) {
+    Duration since = Duration.between(report.start(), stall.at());
+    return (long) (since.getSeconds() * 1e9 + since.getNano());
+  }
+
+  /** The values for people and programs; what the run did not measure is missing. */
+  Map<ComparedQuantity, @Nullable Double> values() {
+    Map<ComparedQuantity, @Nullable Double> values = new EnumMap<>(ComparedQuantity.class);
+    values.put(ComparedQuantity.UNSAFE, unsafe ? 1.0 : 0);
+    events.forEach((figure, sample) -> values.put(figure, sample.perMinute()));
+    if (report.backToBack() != null && report.backToBack().perSecond() > 0) {
+      values.put(ComparedQuantity.BURST_WRITE, SECOND_NANOS / report.backToBack().perSecond());
+    }
+    quantiles.forEach((figure, sample) -> values.put(figure, sample.nanos()));
+    return values;
+  }
+
+  /**
+   * Returns how another run compares with this one; null if one of them did not measure it.
+   *
+   * @param error how often the interval may miss the truth
+   */
+  @Nullable Difference to(RunFigures second, ComparedQuantity figure, double error) {
+    if (figure == ComparedQuantity.UNSAFE) {
+      return Difference.ofFact(unsafe, second.unsafe);
+    }
+    if (figure == ComparedQuantity.BURST_WRITE) {
+      return burst(report.backToBack(), second.report.backToBack(), error);
+    }
+    EventSample events = this.events.get(figure);
+    EventSample otherEvents = second.events.get(figure);
+    if (events != null && otherEvents != null) {
+      boolean alike = report.workload().timing().equals(second.report.workload().timing());
+      return alike ? Difference.of(figure, events.to(otherEvents, error)) : null;
+    }
+    QuantileSample latencies = quantiles.get(figure);
+    QuantileSample otherLatencies = second.quantiles.get(figure);
+    return latencies == null || otherLatencies == null
+        ? null
+        : Difference.of(
+            figure,
+            QuantileRatio.of(
+                latencies,
+                otherLatencies,
+                figure == ComparedQuantity.WAL_FSYNC_P99 ? 0.99 : 0.5,
+                error));
+  }
+
+  /** Both intervals hold at their worst ends, which is more careful than it has to be. */
+  private static @Nullable Difference burst(
+      @Nullable SequentialIops first, @Nullable SequentialIops second, double error) {
+    if (first == null || second == null || !(first.perSecond() > 0 && second.perSecond() > 0)) {
+      return null;
+    }
+    SequentialIops one = first.missing(error);
+    SequentialIops other = second.missing(error);
+    return Difference.of(
+        ComparedQuantity.BURST_WRITE,
+        new Ratio(
+            first.perSecond() / second.perSecond(),
+            one.low() / other.high(),
+            one.high() / other.low()));
+  }
+}

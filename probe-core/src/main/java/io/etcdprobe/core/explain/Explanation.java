@@ -1,0 +1,251 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.common.json.Derived;
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.source.ClientLogError;
+import io.etcdprobe.core.explain.source.LoggedError;
+import io.etcdprobe.core.explain.source.ProcessTotals;
+import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.source.UnreadMember;
+import io.etcdprobe.core.finding.Cause;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What logs and metrics show of the past.
+ *
+ * @param tool what wrote this
+ * @param sources what was read
+ * @param members what was read of each member
+ * @param others members of which nothing was read
+ * @param timing that the cluster runs with
+ * @param timingKnown whether a source has the timing; if not, it is assumed
+ * @param electionsKnown whether a source would show elections; logs from level warn on do not
+ * @param zoneAssumed whether times without a zone were met
+ * @param dropped how many events were left out since there were too many kinds
+ * @param working whether the sources show a cluster that worked
+ * @param totals of metrics that were read only once: they show how much, and not when
+ * @param incidents the earliest first
+ */
+@Derived({"status", "blames"})
+public record Explanation(
+    Tool tool,
+    List<SourceFacts> sources,
+    List<MemberCoverage> members,
+    List<UnreadMember> others,
+    ElectionTiming timing,
+    boolean timingKnown,
+    boolean electionsKnown,
+    boolean zoneAssumed,
+    long dropped,
+    Working working,
+    List<ProcessTotals> totals,
+    List<Incident> incidents) {
+
+  /** Whether the sources show a cluster that worked. No line of trouble is no such proof. */
+  public enum Working implements Keyed {
+    /** They cover the time and have what only a cluster with a leader writes. */
+    SHOWN,
+    /** They cover the time, and show neither trouble nor work. */
+    NOT_SHOWN,
+    /** They begin after the time that was asked for, or end before it. */
+    NOT_COVERED
+  }
+
+  /** What an explanation comes to, from good to bad. */
+  public enum Status implements Keyed {
+    /** The sources show a cluster that worked, and no incident. */
+    QUIET,
+    /** There were incidents, and nobody is named for any of them. */
+    OPEN,
+    /** There were incidents, and for at least one a culprit is named. */
+    EXPLAINED,
+    /** No source shows trouble, and none shows that there was none. */
+    UNKNOWN
+  }
+
+  /** Takes copies of the lists. */
+  public Explanation {
+    sources = List.copyOf(sources);
+    members = List.copyOf(members);
+    others = List.copyOf(others);
+    totals = List.copyOf(totals);
+    incidents = List.copyOf(incidents);
+  }
+
+  /** Whether the leadership was lost or at stake in any incident. */
+  public boolean leadershipAtStake() {
+    return incidents.stream().anyMatch(incident -> incident.impact() == Impact.LEADERSHIP);
+  }
+
+  /** From the first thing that any source shows to the last. */
+  public TimeRange time() {
+    return members.stream()
+        .map(MemberCoverage::time)
+        .reduce(TimeRange::and)
+        .orElse(new TimeRange(0, 0));
+  }
+
+  /**
+   * A member that is to blame for incidents.
+   *
+   * @param member its name
+   * @param cause why, most often
+   * @param alternative the cause that may as well be true; null if none is named
+   * @param sure whether this cause is more likely than all others together in any of them
+   * @param incidents how many
+   * @param elections how many elections there were in them
+   */
+  public record Blame(
+      String member,
+      Cause cause,
+      @Nullable Cause alternative,
+      boolean sure,
+      int incidents,
+      int elections) {
+
+    private static Blame of(String member, List<Incident> caused) {
+      Map<Cause, Integer> weights = new EnumMap<>(Cause.class);
+      List<Culprit> culprits = new ArrayList<>();
+      for (Incident incident : caused) {
+        Culprit culprit = incident.culprit().orElseThrow();
+        culprits.add(culprit);
+        weights.merge(culprit.cause(), 1 + incident.elections(), Integer::sum);
+      }
+      Cause cause = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
+      Culprit surest =
+          culprits.stream()
+              .filter(each -> each.cause() == cause)
+              .max(Comparator.comparingDouble(Culprit::causeConfidence))
+              .orElseThrow();
+      return new Blame(
+          member,
+          cause,
+          surest.alternative(),
+          surest.causeConfidence() >= Incident.NAMED,
+          caused.size(),
+          caused.stream().mapToInt(Incident::elections).sum());
+    }
+
+    /** The cause in words, with the one that may as well be true. */
+    public String why() {
+      return Culprit.why(cause, alternative, sure);
+    }
+  }
+
+  /** The members to blame, for the most elections and incidents first. */
+  public List<Blame> blames() {
+    Map<String, List<Incident>> caused =
+        incidents.stream()
+            .filter(incident -> incident.culprit().isPresent())
+            .collect(
+                Collectors.groupingBy(
+                    incident -> incident.culprit().orElseThrow().member(),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    return caused.entrySet().stream()
+        .map(each -> Blame.of(each.getKey(), each.getValue()))
+        .sorted(
+            Comparator.comparingInt(Blame::elections).thenComparingInt(Blame::incidents).reversed())
+        .toList();
+  }
+
+  /**
+   * What it comes to: quiet, open (incidents, and nobody can be named), explained, or unknown
+   * (nothing shows trouble, and nothing shows that there was none).
+   */
+  public Status status() {
+    if (incidents.isEmpty()) {
+      return !members.isEmpty() && working == Working.SHOWN ? Status.QUIET : Status.UNKNOWN;
+    }
+    return incidents.stream().anyMatch(incident -> incident.culprit().isPresent())
+        ? Status.EXPLAINED
+        : Status.OPEN;
+  }
+
+  /**
+   * What a client of etcd complained of, if nothing of etcd itself was read.
+   *
+   * @param words made of the name of the client's log and the complaint
+   */
+  private Optional<String> client(BiFunction<String, ClientLogError, String> words) {
+    return sources.stream().anyMatch(SourceFacts::useful)
+        ? Optional.empty()
+        : sources.stream()
+            .flatMap(
+                each ->
+                    Stream.ofNullable(each.client())
+                        .map(client -> words.apply(each.name(), client)))
+            .findFirst();
+  }
+
+  /**
+   * What the sources do not show, and what would; empty if there are incidents, or metrics of all
+   * members.
+   */
+  public Optional<String> unseen() {
+    Optional<String> advice = client((log, client) -> client.advice());
+    if (advice.isPresent()) {
+      return advice;
+    }
+    boolean measured =
+        others.isEmpty() && members.stream().allMatch(member -> member.metrics() != null);
+    if (!incidents.isEmpty() || members.isEmpty() || measured) {
+      return Optional.empty();
+    }
+    String names = others.stream().map(UnreadMember::name).collect(Collectors.joining(" and "));
+    return Optional.of(
+        "Logs do not show a disk that is slow for less than a second at a time"
+            + (names.isEmpty() ? "" : ", nor all that happened to " + names)
+            + ". Metrics of all members do.");
+  }
+
+  /** Why there is no result, for {@link Status#UNKNOWN}. */
+  public String unknown() {
+    if (!totals.isEmpty()) {
+      return "metrics that were read once show how much there was, and not when";
+    }
+    long lines =
+        sources.stream()
+            .filter(source -> source.kind() == SourceFacts.Kind.LOG)
+            .mapToLong(SourceFacts::understood)
+            .sum();
+    if (lines == 0) {
+      return client(
+              (log, client) ->
+                  "no line is etcd's own; %s (%s:%d)".formatted(client.text(), log, client.line()))
+          .orElse("no source has anything of etcd at that time");
+    }
+    return "no incident in "
+        + (lines == 1 ? "1 line" : lines + " lines")
+        + " of etcd"
+        + (working == Working.NOT_COVERED && !members.isEmpty()
+            ? ", but they do not cover the time"
+            : ", and none shows a working cluster")
+        + sources.stream()
+            .filter(source -> source.error() != null)
+            .map(source -> error(source.name(), Objects.requireNonNull(source.error())))
+            .findFirst()
+            .orElse("");
+  }
+
+  private static String error(String log, LoggedError error) {
+    return "; the first error is %s (%s:%d)".formatted(error.text(), log, error.line());
+  }
+}

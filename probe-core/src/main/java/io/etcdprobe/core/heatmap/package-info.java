@@ -1,5 +1,0 @@
-/** The fdatasyncs of the last day, as the heat map that pages show. */
-@NullMarked
-package io.etcdprobe.core.heatmap;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.etcdprobe.core.member;
-
-/**
- * The result of a member's health check.
- *
- * @param healthy whether it passed
- * @param reason why not, empty if unknown
- */
-public record HealthReading(boolean healthy, String reason) {}

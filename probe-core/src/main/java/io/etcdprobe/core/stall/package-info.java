@@ -1,5 +1,0 @@
-/** Stalls: single interruptions of etcd's raft loop that are too long. */
-@NullMarked
-package io.etcdprobe.core.stall;
-
-import org.jspecify.annotations.NullMarked;

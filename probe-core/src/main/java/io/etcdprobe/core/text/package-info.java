@@ -1,5 +1,0 @@
-/** Text from users, files and the network, made safe for output. */
-@NullMarked
-package io.etcdprobe.core.text;
-
-import org.jspecify.annotations.NullMarked;

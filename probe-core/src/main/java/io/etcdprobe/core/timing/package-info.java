@@ -1,5 +1,0 @@
-/** A cluster's timing, and the probability that a stall leads to an election. */
-@NullMarked
-package io.etcdprobe.core.timing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,278 @@
+package io.etcdprobe.core.watch.heatmap;
+
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts fdatasyncs for a {@link Heatmap}. It takes all its memory at once, and counting allocates
+ * nothing. Any thread may use it.
+ *
+ * <p>Times are those of the wall clock, which may jump. After a jump back, the columns of the time
+ * that now lies ahead are dropped.
+ */
+public final class HeatmapRecorder {
+
+  /** Columns of a single cluster's heat map. */
+  public static final Duration FINE = Duration.ofMinutes(5);
+
+  /** Columns of the heat maps of many clusters, which take less memory. */
+  public static final Duration COARSE = Duration.ofMinutes(10);
+
+  /** Findings kept; the oldest is dropped for a new one. */
+  static final int MOST_FINDINGS = 100;
+
+  private static final int LONGEST_NAME = 100;
+
+  /** A finding that begins again so soon is the same one. */
+  private static final Duration SAME = Duration.ofMinutes(30);
+
+  private static final long NONE = Long.MIN_VALUE;
+
+  private final @Nullable String directory;
+  private final Duration interval;
+  private final long intervalMillis;
+
+  /** The interval since the epoch that each column has, or {@link #NONE}. */
+  private final long[] numbers;
+
+  private final long[] longest;
+  private final int[] counts;
+  private final Deque<PastFinding> findings = new ArrayDeque<>(MOST_FINDINGS);
+  private long latest = NONE;
+
+  /**
+   * @param directory where etcd-probe makes the fdatasyncs itself; null if they are etcd's
+   * @param interval the time that a column covers, a part of a day
+   */
+  public HeatmapRecorder(@Nullable String directory, Duration interval) {
+    this.directory = directory;
+    this.interval = interval;
+    intervalMillis = interval.toMillis();
+    int columns = (int) Heatmap.DAY.dividedBy(interval);
+    numbers = new long[columns];
+    Arrays.fill(numbers, NONE);
+    longest = new long[columns];
+    counts = new int[columns * Heatmap.ROWS];
+  }
+
+  /**
+   * Counts the fdatasync of a sample, unless this process or the host paused meanwhile and made it
+   * long.
+   */
+  public void add(DiskSample sample) {
+    if (sample.origin() == StallOrigin.DISK) {
+      add(sample.at().toEpochMilli(), sample.fsyncNanos());
+    }
+  }
+
+  /**
+   * Counts an fdatasync in each column in which it was under way, so that a disk that hangs leaves
+   * no gap.
+   *
+   * @param startMillis when it began, milliseconds since the epoch
+   * @param nanos how long it took
+   */
+  public synchronized void add(long startMillis, long nanos) {
+    long last = Math.floorDiv(startMillis + nanos / 1_000_000, intervalMillis);
+    long first = Math.max(Math.floorDiv(startMillis, intervalMillis), last - numbers.length + 1);
+    for (long number = first; number <= last; number++) {
+      int column = column(number);
+      count(column, Heatmap.row(nanos), 1);
+      longest[column] = Math.max(longest[column], nanos);
+    }
+  }
+
+  /**
+   * Counts the fdatasyncs between two readings of a histogram.
+   *
+   * @param millis the time of the later one, milliseconds since the epoch
+   * @param events in seconds
+   * @param longestNanos about the longest of them
+   */
+  public synchronized void add(long millis, Buckets events, long longestNanos) {
+    if (events.count() > 0) {
+      int column = column(Math.floorDiv(millis, intervalMillis));
+      events.each((bound, count) -> count(column, Heatmap.row(Math.round(bound * 1e9)), count));
+      longest[column] = Math.max(longest[column], longestNanos);
+    }
+  }
+
+  /** The place of an interval, emptied if it had another one. */
+  private int column(long number) {
+    if (latest != NONE && number < latest - 1) {
+      // The clock was set back.
+      for (int i = 0; i < numbers.length; i++) {
+        numbers[i] = numbers[i] > number ? NONE : numbers[i];
+      }
+      latest = number;
+    }
+    latest = Math.max(latest, number);
+    int column = Math.floorMod(number, numbers.length);
+    if (numbers[column] != number) {
+      empty(column, number);
+    }
+    return column;
+  }
+
+  private void empty(int column, long number) {
+    numbers[column] = number;
+    longest[column] = 0;
+    Arrays.fill(counts, column * Heatmap.ROWS, (column + 1) * Heatmap.ROWS, 0);
+  }
+
+  private void count(int column, int row, long more) {
+    int place = column * Heatmap.ROWS + row;
+    counts[place] = (int) Math.min(Integer.MAX_VALUE, counts[place] + more);
+  }
+
+  /**
+   * Keeps when findings began, except those of {@link Severity#INFO}. Drops those that begin later
+   * than now, as the clock was set back.
+   *
+   * @param now wall clock
+   */
+  public synchronized void mark(List<Finding> present, Instant now) {
+    findings.removeIf(finding -> finding.since().isAfter(now));
+    for (Finding finding : present) {
+      if (finding.severity() != Severity.INFO && !finding.since().isAfter(now)) {
+        String member = OneLine.cut(finding.member(), LONGEST_NAME);
+        keep(new PastFinding(finding.since(), member, finding.cause(), finding.severity()));
+      }
+    }
+  }
+
+  private void keep(PastFinding finding) {
+    PastFinding known =
+        findings.stream().filter(each -> isSame(each, finding)).findFirst().orElse(null);
+    if (known != null && known.severity().compareTo(finding.severity()) >= 0) {
+      return;
+    }
+    if (known != null) {
+      findings.remove(known);
+    } else if (findings.size() == MOST_FINDINGS) {
+      findings.removeFirst();
+    }
+    findings.addLast(
+        new PastFinding(
+            known == null ? finding.since() : known.since(),
+            finding.member(),
+            finding.cause(),
+            finding.severity()));
+  }
+
+  private static boolean isSame(PastFinding one, PastFinding other) {
+    return one.cause() == other.cause()
+        && one.member().equals(other.member())
+        && Duration.between(one.since(), other.since()).abs().compareTo(SAME) < 0;
+  }
+
+  /**
+   * Adds what an earlier process recorded, if it is about the same.
+   *
+   * @param now wall clock
+   */
+  public synchronized void restore(Heatmap earlier, Instant now) {
+    if (!Objects.equals(earlier.directory(), directory) || !earlier.interval().equals(interval)) {
+      return;
+    }
+    Instant from = now.minus(Heatmap.DAY);
+    for (Column column : earlier.columns()) {
+      if (column.start().isAfter(from) && !column.start().isAfter(now)) {
+        restore(column);
+      }
+    }
+    earlier.pastFindings().stream()
+        .filter(finding -> finding.since().isAfter(from) && !finding.since().isAfter(now))
+        .forEach(this::keep);
+  }
+
+  private void restore(Column earlier) {
+    long number = Math.floorDiv(earlier.start().toEpochMilli(), intervalMillis);
+    int column = Math.floorMod(number, numbers.length);
+    if (numbers[column] > number) {
+      return;
+    }
+    if (numbers[column] < number) {
+      empty(column, number);
+    }
+    latest = Math.max(latest, number);
+    longest[column] = Math.max(longest[column], earlier.longestNanos());
+    for (int row = 0; row < Heatmap.ROWS; row++) {
+      count(column, row, Math.min(Integer.MAX_VALUE, earlier.counts().get(row)));
+    }
+  }
+
+  /**
+   * The last 24 hours.
+   *
+   * @param now wall clock
+   * @param name of the member or the cluster
+   */
+  public synchronized Heatmap snapshot(Instant now, String name, ElectionTiming timing) {
+    long last = Math.floorDiv(now.toEpochMilli(), intervalMillis);
+    List<Column> columns = new ArrayList<>();
+    for (long number = last - numbers.length + 1; number <= last; number++) {
+      int column = Math.floorMod(number, numbers.length);
+      if (numbers[column] == number) {
+        columns.add(column(number, column));
+      }
+    }
+    Instant from = now.minus(Heatmap.DAY);
+    return new Heatmap(
+        now,
+        name,
+        directory,
+        timing,
+        interval,
+        Heatmap.BOUNDS,
+        columns,
+        findings.stream()
+            .filter(finding -> finding.since().isAfter(from) && !finding.since().isAfter(now))
+            .sorted(Comparator.comparing(PastFinding::since))
+            .toList());
+  }
+
+  /**
+   * The last 24 hours, with an fdatasync that has not ended. It counts with its time so far if that
+   * is longer than the heartbeat interval. It is not recorded: {@link #add(long, long)} does that
+   * when it ends.
+   *
+   * @param now wall clock
+   * @param name of the member or the cluster
+   * @param underWayNanos how long it has taken so far; 0 if there is none
+   */
+  public Heatmap snapshot(Instant now, String name, ElectionTiming timing, long underWayNanos) {
+    Heatmap ended = snapshot(now, name, timing);
+    if (underWayNanos <= timing.heartbeatNanos()) {
+      return ended;
+    }
+    HeatmapRecorder all = new HeatmapRecorder(directory, interval);
+    all.add(now.toEpochMilli() - underWayNanos / 1_000_000, underWayNanos);
+    all.restore(ended, now);
+    return all.snapshot(now, name, timing);
+  }
+
+  private Column column(long number, int column) {
+    List<Long> rows = new ArrayList<>(Heatmap.ROWS);
+    for (int row = 0; row < Heatmap.ROWS; row++) {
+      rows.add((long) counts[column * Heatmap.ROWS + row]);
+    }
+    return new Column(Instant.ofEpochMilli(number * intervalMillis), longest[column], rows);
+  }
+}

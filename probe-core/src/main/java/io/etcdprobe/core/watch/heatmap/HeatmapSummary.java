@@ -1,0 +1,178 @@
+package io.etcdprobe.core.watch.heatmap;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.Periodicity;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a heat map shows, in a sentence: since when fdatasyncs take longer than the heartbeat
+ * interval, how long, and how often. Of several such times it takes the present one, else the
+ * worst.
+ */
+public final class HeatmapSummary {
+
+  /** Two columns with long fdatasyncs are about one event if no more time lies between them. */
+  private static final Duration TOGETHER = Duration.ofHours(1);
+
+  /** Shortest period in columns: a column does not have the time of a single fdatasync. */
+  private static final int SHORTEST_PERIOD = 3;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final Heatmap map;
+  private final long heartbeat;
+
+  private HeatmapSummary(Heatmap map) {
+    this.map = map;
+    this.heartbeat = map.timing().heartbeatNanos();
+  }
+
+  /** Returns the sentence, with a full stop. Times are UTC. */
+  public static String of(Heatmap map) {
+    return new HeatmapSummary(map).text();
+  }
+
+  /** The time of day of a moment, UTC: {@code 02:00}. */
+  public static String time(Instant moment) {
+    return TIME.format(moment);
+  }
+
+  /** How long the longest fdatasync of a column took: {@code 1.4 s}, or {@code about 1.4 s}. */
+  public static String longest(Heatmap map, Column column) {
+    return (map.directory() == null ? "about " : "") + LatencyText.of(column.longestNanos());
+  }
+
+  private String text() {
+    if (map.columns().isEmpty()) {
+      return "No fdatasync has been measured yet.";
+    }
+    List<Column> late =
+        map.columns().stream().filter(column -> map.longer(column, heartbeat)).toList();
+    if (late.isEmpty()) {
+      Column slowest = slowest(map.columns());
+      return (mayBeLonger(slowest) ? "No fdatasync certainly took" : "No fdatasync took")
+          + " longer than the heartbeat interval of "
+          + LatencyText.of(heartbeat)
+          + ". The longest took "
+          + longest(map, slowest)
+          + ", around "
+          + time(slowest.start())
+          + " UTC.";
+    }
+    Optional<Periodicity> period = period(late);
+    List<Column> event = period.isPresent() ? late : event(late);
+    if (event.size() == 1) {
+      return "Around "
+          + time(event.getFirst().start())
+          + " UTC, an fdatasync took "
+          + longest(map, event.getFirst())
+          + ".";
+    }
+    return when(event)
+        + ", fdatasyncs took up to "
+        + longest(map, slowest(event))
+        + (period.isPresent()
+            ? ", about every " + minutes(period.get().periodNanos())
+            : often(event))
+        + ".";
+  }
+
+  /**
+   * Whether the bucket of the slowest fdatasync also has longer ones than the heartbeat interval.
+   */
+  private boolean mayBeLonger(Column column) {
+    int row = column.slowestRow();
+    return map.directory() == null
+        && (row == Heatmap.BOUNDS.size() || Heatmap.BOUNDS.get(row) > heartbeat);
+  }
+
+  private static Column slowest(List<Column> columns) {
+    return columns.stream().max(Comparator.comparingLong(Column::longestNanos)).orElseThrow();
+  }
+
+  /** The columns of the present event, or of the worst one if there is none now. */
+  private List<Column> event(List<Column> late) {
+    List<List<Column>> events = new ArrayList<>();
+    for (Column column : late) {
+      if (events.isEmpty()
+          || after(events.getLast().getLast(), column.start()).compareTo(TOGETHER) > 0) {
+        events.add(new ArrayList<>());
+      }
+      events.getLast().add(column);
+    }
+    List<Column> last = events.getLast();
+    return lasts(last)
+        ? last
+        : events.stream()
+            .max(Comparator.comparingLong(event -> slowest(event).longestNanos()))
+            .orElseThrow();
+  }
+
+  /** From the end of a column to a moment. */
+  private Duration after(Column column, Instant moment) {
+    return Duration.between(column.start().plus(map.interval()), moment);
+  }
+
+  /** Whether no more time has passed since an event than between two columns of it. */
+  private boolean lasts(List<Column> event) {
+    Duration longest = Duration.ZERO;
+    for (int i = 1; i < event.size(); i++) {
+      Duration pause = after(event.get(i - 1), event.get(i).start());
+      longest = pause.compareTo(longest) > 0 ? pause : longest;
+    }
+    Duration now = after(event.getLast(), map.time());
+    return now.compareTo(longest.plus(map.interval())) <= 0;
+  }
+
+  /** The period of columns with long fdatasyncs. Those that follow each other count as one. */
+  private Optional<Periodicity> period(List<Column> late) {
+    List<Long> starts = new ArrayList<>();
+    for (int i = 0; i < late.size(); i++) {
+      if (i == 0 || after(late.get(i - 1), late.get(i).start()).isPositive()) {
+        starts.add(Duration.between(late.getFirst().start(), late.get(i).start()).toNanos());
+      }
+    }
+    return Periodicity.of(starts, map.interval().multipliedBy(SHORTEST_PERIOD).toNanos());
+  }
+
+  private String when(List<Column> event) {
+    Instant start = event.getFirst().start();
+    String since = time(start);
+    if (lasts(event)) {
+      // Without a column before it, the event may have begun earlier.
+      boolean seen =
+          map.columns().stream()
+              .anyMatch(column -> column.start().equals(start.minus(map.interval())));
+      return (seen ? "Since " : "At least since ") + since + " UTC";
+    }
+    return "From " + since + " to " + time(event.getLast().start().plus(map.interval())) + " UTC";
+  }
+
+  private String often(List<Column> event) {
+    Instant start = event.getFirst().start();
+    Instant end = lasts(event) ? map.time() : event.getLast().start();
+    long measured =
+        map.columns().stream()
+            .filter(column -> !column.start().isBefore(start) && !column.start().isAfter(end))
+            .count();
+    return (event.size() == measured
+            ? ", in each of " + measured
+            : ", in " + event.size() + " of " + measured)
+        + " measured intervals of "
+        + minutes(map.interval().toNanos());
+  }
+
+  private static String minutes(long nanos) {
+    return Math.round(nanos / 60e9) + " min";
+  }
+}

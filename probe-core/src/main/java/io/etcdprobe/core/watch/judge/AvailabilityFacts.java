@@ -1,0 +1,230 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
+import io.etcdprobe.core.canstop.EtcdVersion;
+import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability.Links;
+import io.etcdprobe.core.canstop.MemberAvailability.Service;
+import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.member.V2Store;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Divergence;
+import io.etcdprobe.core.watch.window.Inspection;
+import io.etcdprobe.core.watch.window.LinkHeartbeats;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.RaisedAlarms;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives from a window what matters if a member is to be stopped. */
+public final class AvailabilityFacts {
+
+  /** A database this close to its quota needs a larger one. */
+  private static final double NEARLY_FULL = 0.9;
+
+  private final ClusterWindow window;
+  private final List<Finding> findings;
+  private final Inspection inspection;
+
+  /** Whether each listed member serves, in the order of the list. */
+  private final Map<MemberInfo, Service> services = new LinkedHashMap<>();
+
+  private AvailabilityFacts(ClusterWindow window, List<Finding> findings, Inspection inspection) {
+    this.window = window;
+    this.findings = findings;
+    this.inspection = inspection;
+  }
+
+  /**
+   * Returns the facts of a window.
+   *
+   * @param list the cluster's member list, or why it could not be read; null before the first
+   *     result
+   * @param findings of this window, the worst first
+   */
+  public static ClusterAvailability of(
+      ClusterWindow window,
+      @Nullable ReadResult<List<MemberInfo>> list,
+      List<Finding> findings,
+      Inspection inspection) {
+    AvailabilityFacts facts = new AvailabilityFacts(window, findings, inspection);
+    List<MemberInfo> listed = list == null ? null : list.answer();
+    for (MemberInfo info :
+        listed != null
+            ? listed
+            : window.members().stream().map(AvailabilityFacts::unlisted).toList()) {
+      facts.services.put(info, ServingCheck.of(info, facts.watched(info), window));
+    }
+    ReadError error = list == null ? null : list.error();
+    return new ClusterAvailability(
+        listed != null
+            ? null
+            : "the member list could not be read" + (error == null ? "" : ": " + error.text()),
+        facts.services.entrySet().stream()
+            .map(each -> facts.member(each.getKey(), each.getValue()))
+            .toList(),
+        facts.alarmsSeen(),
+        List.copyOf(RaisedAlarms.of(window).keySet()),
+        facts.clusterVersion(),
+        inspection.hashing(),
+        facts.hold());
+  }
+
+  private @Nullable MemberWindow watched(MemberInfo info) {
+    return window.members().stream()
+        .filter(
+            member ->
+                info.id().isEmpty()
+                    ? info.clientUrls().contains(member.endpoint())
+                    : member.id().equals(info.id()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static MemberInfo unlisted(MemberWindow member) {
+    return new MemberInfo(
+        member.id(), member.name(), List.of(member.endpoint()), List.of(), member.learner());
+  }
+
+  /** The status names alarms too, and a write that is accepted rules them out. */
+  private boolean alarmsSeen() {
+    return window.members().stream()
+        .anyMatch(
+            member ->
+                Lookback.last(member.status()) != null
+                    || Lookback.fresh(member.canary().puts(), window.nowNanos()) != null);
+  }
+
+  /** Members learn of a new cluster version one after the other, and the highest one counts. */
+  private @Nullable String clusterVersion() {
+    return window.members().stream()
+        .map(AvailabilityFacts::clusterVersion)
+        .filter(version -> !version.isEmpty())
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /**
+   * Without metrics, only the target of a downgrade shows it. Returns an empty string otherwise.
+   */
+  private static String clusterVersion(MemberWindow member) {
+    MetricsReading page = member.metrics().isEmpty() ? null : member.metrics().getLast().answer();
+    StatusReading status = Lookback.last(member.status());
+    return page != null
+        ? page.clusterVersion()
+        : status != null ? EtcdVersion.seriesOf(status.downgradeTo()) : "";
+  }
+
+  private @Nullable HoldReading hold() {
+    ReadResult<Optional<StopHold>> read = inspection.hold();
+    if (read == null) {
+      return null;
+    }
+    Optional<StopHold> held = read.answer();
+    ReadError error = read.error();
+    return new HoldReading(
+        window.instantAt(read.startNanos()),
+        held == null ? null : held.orElse(null),
+        error == null ? null : error.text());
+  }
+
+  private MemberAvailability member(MemberInfo info, Service service) {
+    MemberWindow member = watched(info);
+    StatusReading status = member == null ? null : Lookback.last(member.status());
+    ReadResult<PeerCertificate> certificate = inspection.certificates().get(info.id());
+    ReadError unread = certificate == null ? null : certificate.error();
+    ReadResult<V2Store> v2Store = inspection.v2Stores().get(info.id());
+    return new MemberAvailability(
+        member == null ? info.displayName() : member.name(),
+        info.id().isEmpty() ? null : info.id(),
+        Stream.concat(
+                Stream.concat(info.clientUrls().stream(), info.peerUrls().stream()),
+                Stream.ofNullable(member).map(MemberWindow::endpoint))
+            .distinct()
+            .toList(),
+        info.learner(),
+        !info.id().isEmpty() && window.leaderId().equals(info.id()),
+        service,
+        Impairments.of(info.id(), member, window, findings),
+        member == null ? null : links(member),
+        member == null ? List.of() : differsFrom(member),
+        member != null && quotaTooSmall(member),
+        info.securePeerUrl() != null,
+        certificate == null ? null : certificate.answer(),
+        unread == null ? null : unread.text(),
+        v2Store == null ? null : v2Store.answer(),
+        member == null || member.version().isEmpty() ? null : member.version(),
+        status == null || status.storageVersion().isEmpty() ? null : status.storageVersion(),
+        member == null ? null : inUse(member, status),
+        FreeSpaceFacts.of(member, window.nowNanos()));
+  }
+
+  private @Nullable Links links(MemberWindow member) {
+    List<String> down = new ArrayList<>();
+    int expected = 0;
+    for (Map.Entry<MemberInfo, Service> each : services.entrySet()) {
+      String peer = each.getKey().id();
+      if (peer.equals(member.id())) {
+        continue;
+      }
+      if (LinkHeartbeats.disconnected(member, peer) || LinkHeartbeats.silent(member, peer)) {
+        down.add(peer);
+      } else if (each.getValue().state() != ServingState.DOWN) {
+        expected++;
+      }
+    }
+    LinkHeartbeats heard = LinkHeartbeats.of(member, expected);
+    int peers = services.size() - 1;
+    if (heard == null) {
+      return down.isEmpty() ? null : new Links(0, peers, down, window.now());
+    }
+    return new Links(
+        heard.atLeast(),
+        Math.min(peers, heard.atMost()),
+        down,
+        window.instantAt(heard.sinceNanos()));
+  }
+
+  private List<String> differsFrom(MemberWindow member) {
+    return Stream.concat(
+            Divergence.byRevision(member, window).stream(),
+            Divergence.byHash(member, window, inspection.hashes()).stream())
+        .map(MemberWindow::id)
+        .distinct()
+        .toList();
+  }
+
+  private boolean quotaTooSmall(MemberWindow member) {
+    MetricsReading own = Lookback.last(member.metrics());
+    return own != null
+        && (own.value(EtcdMetric.DB_SIZE) >= NEARLY_FULL * own.quotaBytes()
+            || window.members().stream()
+                .flatMap(other -> Stream.ofNullable(Lookback.last(other.metrics())))
+                .anyMatch(other -> other.quotaBytes() > own.quotaBytes()));
+  }
+
+  private static @Nullable Long inUse(MemberWindow member, @Nullable StatusReading status) {
+    MetricsReading metrics = Lookback.last(member.metrics());
+    double bytes = metrics == null ? Double.NaN : metrics.value(EtcdMetric.DB_IN_USE);
+    return bytes > 0
+        ? (Long) (long) bytes
+        : status != null && status.dbInUseBytes() > 0 ? (Long) status.dbInUseBytes() : null;
+  }
+}

@@ -1,0 +1,149 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the report on a cluster at one moment: its members, the riskiest first, and its status.
+ */
+public final class ClusterReport {
+
+  /** A few requests also fail in an ordinary election. */
+  private static final int FAILURES = 3;
+
+  private static final int RECENT = 10;
+
+  private ClusterReport() {}
+
+  /**
+   * The report on a window and on what was found in it.
+   *
+   * @param listed the members as the cluster lists them; empty if not known yet
+   * @param unwatched parts of the cluster that are not watched, each with the reason
+   * @param findings the worst first
+   * @param term the raft term that was seen last, 0 if none was seen
+   * @param leaderChanges number of leader changes since the watch began
+   * @param availability see {@link AvailabilityFacts}
+   */
+  public static WatchReport of(
+      ClusterWindow window,
+      List<MemberInfo> listed,
+      List<UnwatchedMember> unwatched,
+      List<Finding> findings,
+      long term,
+      long leaderChanges,
+      ClusterAvailability availability) {
+    List<MemberReport> members = new ArrayList<>();
+    boolean answered = false;
+    boolean overGrpc = false;
+    boolean unproven = false;
+    String cluster = "";
+    for (MemberWindow member : window.members()) {
+      MemberReport report = MemberReports.report(member, window, findings);
+      members.add(report);
+      answered |= report.reachable();
+      overGrpc |= report.reachable() && answersGrpc(member);
+      unproven |= report.reachable() && !explained(member, findings) && testsFail(member);
+      StatusReading status = Lookback.last(member.status());
+      cluster = status != null ? status.clusterId() : cluster;
+    }
+    members.sort(
+        Comparator.comparingDouble(
+                (MemberReport report) -> Double.isNaN(report.risk()) ? 0 : report.risk())
+            .reversed()
+            .thenComparing(
+                report -> MemberReports.worst(report.name(), findings), Comparator.reverseOrder())
+            .thenComparing(MemberReport::name));
+    return new WatchReport(
+        window.now(),
+        status(findings, answered, overGrpc && !unproven),
+        new WatchReport.Cluster(
+            cluster,
+            term,
+            leader(window, listed),
+            window.membership().known() ? window.voters() : 0,
+            window.membership().learners(),
+            window.membership().known() ? window.quorum() : 0,
+            leaderChanges),
+        members,
+        unwatched,
+        findings,
+        null,
+        availability);
+  }
+
+  /** The leader's name, also if only its followers answer. */
+  private static String leader(ClusterWindow window, List<MemberInfo> listed) {
+    MemberWindow leader = window.leader().orElse(null);
+    if (leader != null) {
+      return leader.name();
+    }
+    String id = window.leaderId();
+    return listed.stream()
+        .filter(member -> member.id().equals(id))
+        .map(MemberInfo::displayName)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** A member may refuse its status but serve reads: the two need different rights. */
+  private static boolean answersGrpc(MemberWindow member) {
+    return Stream.of(
+            member.status(),
+            member.canary().linearizable(),
+            member.canary().serializable(),
+            member.canary().puts())
+        .anyMatch(outcomes -> !outcomes.isEmpty() && outcomes.getLast().ok());
+  }
+
+  /**
+   * Returns whether a finding, such as a defragmentation, may explain a member's failed requests.
+   */
+  private static boolean explained(MemberWindow member, List<Finding> findings) {
+    return findings.stream()
+        .anyMatch(
+            finding -> finding.member().equals(member.name()) && !finding.cause().permanent());
+  }
+
+  /** Returns whether the latest test writes or reads through a voter keep failing. */
+  private static boolean testsFail(MemberWindow member) {
+    return !member.learner()
+        && Stream.of(member.canary().puts(), member.canary().linearizable())
+            .anyMatch(ClusterReport::keepFailing);
+  }
+
+  /** Returns whether the latest request failed, and either several recent ones or all did. */
+  private static boolean keepFailing(List<ReadResult<Long>> results) {
+    List<ReadResult<Long>> recent =
+        results.subList(Math.max(0, results.size() - RECENT), results.size());
+    long failed = recent.stream().filter(result -> !result.ok()).count();
+    return Lookback.failures(recent) > 0 && failed >= Math.min(FAILURES, recent.size());
+  }
+
+  /**
+   * @param answered whether any member answers at all
+   * @param tested whether test requests succeed. Without that, the absence of findings does not
+   *     mean that all is well
+   */
+  private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
+    if (!answered) {
+      return WatchStatus.UNKNOWN;
+    }
+    WatchStatus status = WatchStatus.of(findings);
+    return status == WatchStatus.OK && !tested ? WatchStatus.UNKNOWN : status;
+  }
+}

@@ -1,0 +1,134 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.FigureText;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what slows a member down, and whether writes would fail if they depended on it.
+ *
+ * <p>A leader steps down if a quorum does not respond within an election timeout (Raft's
+ * CheckQuorum), and a follower responds only between two fdatasyncs. So the limits are fractions of
+ * the election timeout. They apply to the readings directly, because a finding takes longer.
+ */
+final class Impairments {
+
+  /** Findings after which a member may not keep up. */
+  private static final Set<Cause> IMPAIRING =
+      EnumSet.of(
+          Cause.DISK_SLOW,
+          Cause.DISK_STALL,
+          Cause.DISK_FULL,
+          Cause.CPU_STARVED,
+          Cause.NETWORK_SLOW,
+          Cause.NETWORK_LOSS,
+          Cause.NETWORK_MTU,
+          Cause.SLOW_REQUESTS,
+          Cause.RAFT_STUCK,
+          Cause.OVERLOAD);
+
+  private static final long FSYNC_WINDOW_NANOS = 30 * Lookback.SECOND;
+  private static final long LAG_WINDOW_NANOS = 8 * Lookback.SECOND;
+
+  private Impairments() {}
+
+  /**
+   * Returns the worst impairment; null if none is known.
+   *
+   * @param member its readings; null if it is not watched
+   * @param findings the worst first
+   */
+  static @Nullable Impairment of(
+      String id, @Nullable MemberWindow member, ClusterWindow cluster, List<Finding> findings) {
+    String severe = member == null ? null : slowFsync(member, cluster);
+    severe = severe != null ? severe : lag(id, cluster);
+    severe = severe != null || member == null ? severe : slowRequests(member, cluster);
+    if (severe != null) {
+      return new Impairment(severe, true);
+    }
+    return findings.stream()
+        .filter(finding -> member != null && finding.member().equals(member.name()))
+        .filter(finding -> finding.severity() != Severity.INFO)
+        .filter(finding -> IMPAIRING.contains(finding.cause()))
+        .findFirst()
+        .map(found -> new Impairment(found.cause().text(), found.severity() == Severity.CRITICAL))
+        .orElse(null);
+  }
+
+  /** A response can wait for the fdatasync in progress and the next, so half the timeout counts. */
+  private static @Nullable String slowFsync(MemberWindow member, ClusterWindow cluster) {
+    double limit = cluster.timing(member).election().toNanos() / 2e9;
+    long now = cluster.nowNanos();
+    double slowest =
+        Lookback.slowSteps(member, EtcdMetric.WAL_FSYNC, now, FSYNC_WINDOW_NANOS, limit).stream()
+            .mapToDouble(step -> Lookback.slowest(member, EtcdMetric.WAL_FSYNC, now, step))
+            .max()
+            .orElse(0);
+    return slowest >= limit ? "an fdatasync took " + FigureText.seconds(slowest) : null;
+  }
+
+  /** The leader's view covers every cause of a delay, and members that the probe cannot reach. */
+  private static @Nullable String lag(String id, ClusterWindow cluster) {
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || leader.id().equals(id)) {
+      return null;
+    }
+    List<ReadResult<RaftReading>> readings =
+        Lookback.within(leader.raft(), cluster.nowNanos(), LAG_WINDOW_NANOS);
+    long longest = 0;
+    for (ReadResult<RaftReading> earlier : readings) {
+      for (ReadResult<RaftReading> later : readings) {
+        if (lacks(id, earlier.answer(), later.answer())) {
+          longest = Math.max(longest, later.startNanos() - earlier.endNanos());
+        }
+      }
+    }
+    return longest >= cluster.timing(leader).leadershipAtRiskNanos()
+        ? "it confirmed a write at least " + FigureText.nanos(longest) + " late"
+        : null;
+  }
+
+  /** Returns whether a member later still lacked an entry that was committed earlier. */
+  private static boolean lacks(
+      String id, @Nullable RaftReading earlier, @Nullable RaftReading later) {
+    return earlier != null
+        && later != null
+        && earlier.leads()
+        && later.match().getOrDefault(id, Long.MAX_VALUE) < earlier.commit();
+  }
+
+  /** Compares with the fastest member, because a slow leader delays the requests of all. */
+  private static @Nullable String slowRequests(MemberWindow member, ClusterWindow cluster) {
+    long own = latency(member, cluster);
+    long fastest =
+        cluster.members().stream()
+            .filter(other -> !other.learner())
+            .mapToLong(other -> latency(other, cluster))
+            .filter(nanos -> nanos > 0)
+            .min()
+            .orElse(0);
+    return own - fastest >= cluster.timing(member).leadershipAtRiskNanos()
+        ? "requests take " + FigureText.nanos(own)
+        : null;
+  }
+
+  /** Returns the median time of its recent test requests in nanoseconds; 0 if there are none. */
+  private static long latency(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    return Math.max(
+        Lookback.median(Lookback.within(member.canary().puts(), now, LAG_WINDOW_NANOS)),
+        Lookback.median(Lookback.within(member.canary().linearizable(), now, LAG_WINDOW_NANOS)));
+  }
+}

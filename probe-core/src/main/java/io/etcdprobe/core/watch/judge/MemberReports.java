@@ -1,0 +1,173 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the reports on single members. */
+final class MemberReports {
+
+  private static final int ENOUGH_FOR_P99 = 100;
+
+  private MemberReports() {}
+
+  static MemberReport report(MemberWindow member, ClusterWindow window, List<Finding> findings) {
+    RaftReading raft = Lookback.fresh(member.raft(), window.nowNanos());
+    StatusReading status = Lookback.last(member.status());
+    MetricsReading metrics = Lookback.last(member.metrics());
+    Map<String, Long> latencies = new LinkedHashMap<>();
+    latency("put", member.canary().puts(), latencies);
+    latency("linearizable-read", member.canary().linearizable(), latencies);
+    latency("serializable-read", member.canary().serializable(), latencies);
+    latency("status", member.status(), latencies);
+    fsync(member, latencies);
+    Map<String, String> troubles = new LinkedHashMap<>();
+    String endpoint = member.endpoint();
+    error("raft-status", member.raft(), endpoint, troubles);
+    error("status", member.status(), endpoint, troubles);
+    error("metrics", member.metrics(), endpoint, troubles);
+    error("health", member.health(), endpoint, troubles);
+    error("put", member.canary().puts(), endpoint, troubles);
+    error("linearizable-read", member.canary().linearizable(), endpoint, troubles);
+    error("serializable-read", member.canary().serializable(), endpoint, troubles);
+    if (!member.diskSeen() && !member.metrics().isEmpty()) {
+      String nothing = "its metrics do not have " + EtcdMetric.WAL_FSYNC;
+      troubles.put(MemberReport.DISK, troubles.getOrDefault("metrics", nothing));
+    }
+    boolean reachable =
+        raft != null
+            || Lookback.fresh(member.status(), window.nowNanos()) != null
+            || Lookback.fresh(member.metrics(), window.nowNanos()) != null;
+    String note =
+        findings.stream()
+            .filter(finding -> finding.member().equals(member.name()))
+            .findFirst()
+            .map(finding -> finding.cause().text())
+            .orElse(null);
+    return new MemberReport(
+        member.name(),
+        member.id(),
+        member.endpoint(),
+        role(member, raft),
+        reachable,
+        status == null ? "" : status.version(),
+        risk(member, window),
+        raft != null ? raft.term() : status == null ? 0 : status.term(),
+        status == null ? 0 : status.dbBytes(),
+        quota(metrics, status),
+        latencies,
+        troubles,
+        note,
+        window.knownTiming(member));
+  }
+
+  /** NaN if neither its disk nor any stall is visible. */
+  private static double risk(MemberWindow member, ClusterWindow window) {
+    double risk = LeadershipRisk.lossesPerDay(member, window);
+    return risk == 0 && !member.diskSeen() ? Double.NaN : risk;
+  }
+
+  private static long quota(@Nullable MetricsReading metrics, @Nullable StatusReading status) {
+    if (metrics != null) {
+      return bytes(metrics.value(EtcdMetric.QUOTA));
+    }
+    Long quota = status == null ? null : status.quotaBytes();
+    return quota == null ? 0 : quota;
+  }
+
+  private static long bytes(double value) {
+    return value > 0 ? (long) value : 0;
+  }
+
+  /** The worst severity of a member's findings: 0 nothing to act on, 1 a warning, 2 critical. */
+  static int worst(String name, List<Finding> findings) {
+    int worst = 0;
+    for (Finding finding : findings) {
+      if (finding.member().equals(name)) {
+        worst =
+            Math.max(
+                worst,
+                switch (finding.severity()) {
+                  case INFO -> 0;
+                  case WARNING -> 1;
+                  case CRITICAL -> 2;
+                });
+      }
+    }
+    return worst;
+  }
+
+  private static String role(MemberWindow member, @Nullable RaftReading raft) {
+    if (raft == null) {
+      return "unknown";
+    }
+    return switch (raft.state()) {
+      case "StateLeader" -> "leader";
+      case "StateCandidate", "StatePreCandidate" -> "candidate";
+      case "StateFollower" -> member.learner() ? "learner" : "follower";
+      default -> "unknown";
+    };
+  }
+
+  /**
+   * Adds the p99 of the latest fdatasyncs. The highest of a few is no p99: if fewer than a hundred
+   * were seen, all since the process started count.
+   */
+  private static void fsync(MemberWindow member, Map<String, Long> latencies) {
+    MetricsReading last = Lookback.last(member.metrics());
+    MetricsReading first = null;
+    for (ReadResult<MetricsReading> outcome : member.metrics()) {
+      MetricsReading reading = outcome.answer();
+      if (reading != null && last != null && reading.sameProcess(last)) {
+        first = reading;
+        break;
+      }
+    }
+    Buckets syncs =
+        first == null || last == null ? null : last.histogramGrowth(EtcdMetric.WAL_FSYNC, first);
+    if (last != null && syncs != null && syncs.count() < ENOUGH_FOR_P99) {
+      syncs = last.histogram(EtcdMetric.WAL_FSYNC);
+    }
+    if (syncs == null || syncs.count() < ENOUGH_FOR_P99) {
+      return;
+    }
+    double p99 = syncs.quantileAtMost(0.99);
+    if (p99 > 0 && Double.isFinite(p99)) {
+      latencies.put(MemberReport.DISK, Math.round(p99 * 1e9));
+    }
+  }
+
+  private static <T> void latency(
+      String source, List<ReadResult<T>> outcomes, Map<String, Long> latencies) {
+    if (!outcomes.isEmpty() && outcomes.getLast().ok()) {
+      latencies.put(source, outcomes.getLast().nanos());
+    }
+  }
+
+  /**
+   * Removes the endpoint from the text: the report has it already, and equal reasons then have
+   * equal texts.
+   */
+  private static <T> void error(
+      String source, List<ReadResult<T>> outcomes, String endpoint, Map<String, String> troubles) {
+    if (outcomes.isEmpty() || outcomes.getLast().error() == null) {
+      return;
+    }
+    String text = outcomes.getLast().error().text();
+    int reason = text.indexOf(": ");
+    troubles.put(
+        source, text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text);
+  }
+}

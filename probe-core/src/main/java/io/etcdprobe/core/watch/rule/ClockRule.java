@@ -1,0 +1,134 @@
+package io.etcdprobe.core.watch.rule;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.FigureText;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members' clocks that differ, and jumps of the probe's own clock. etcd itself needs no common
+ * time, but certificates, clients' view of lease times, and readers of logs do. etcd warns from one
+ * second of difference on (rafthttp/probing_status.go).
+ *
+ * <p>An answer carries the member's time in whole seconds. The member read its clock between
+ * request and answer, which limits the difference to a little over a second. Many answers, each at
+ * another point of its second, limit it to about their round trip. Members are compared with the
+ * median clock, so that a wrong clock of the probe causes no finding.
+ */
+final class ClockRule implements Rule {
+
+  /** Long enough for five answers of a member that is polled every eight seconds. */
+  private static final long WINDOW_NANOS = 45 * Lookback.SECOND;
+
+  static final int ENOUGH = 5;
+  private static final double APART_SECONDS = 1;
+  private static final double FAR_APART_SECONDS = 30;
+
+  /** The bounds of a member's clock minus the probe's, seconds. */
+  private record Bounds(double least, double most) {
+    double middle() {
+      return (least + most) / 2;
+    }
+  }
+
+  @Override
+  public List<Suspicion> suspect(ClusterWindow cluster) {
+    List<Suspicion> suspicions = new ArrayList<>();
+    if (Math.abs(cluster.clockStepNanos()) >= Lookback.SECOND) {
+      suspicions.add(ownStep(cluster.clockStepNanos()));
+      // Readings from before and after the jump cannot be compared.
+      return suspicions;
+    }
+    IdentityHashMap<MemberWindow, Bounds> clocks = new IdentityHashMap<>();
+    for (MemberWindow member : cluster.members()) {
+      Bounds bounds = bounds(member, cluster);
+      if (bounds != null) {
+        clocks.put(member, bounds);
+      }
+    }
+    if (clocks.size() < 2) {
+      return suspicions;
+    }
+    double[] middles = clocks.values().stream().mapToDouble(Bounds::middle).sorted().toArray();
+    // Of two clocks, the one nearer to the probe's counts as right.
+    double right =
+        middles.length == 2
+            ? (Math.abs(middles[0]) <= Math.abs(middles[1]) ? middles[0] : middles[1])
+            : middles[middles.length / 2];
+    clocks.forEach(
+        (member, bounds) -> {
+          double apart =
+              bounds.least() > right ? bounds.least() - right : Math.min(0, bounds.most() - right);
+          if (Math.abs(apart) >= APART_SECONDS) {
+            suspicions.add(wrong(member, apart));
+          }
+        });
+    return suspicions;
+  }
+
+  /** A sidecar rarely reads other members' metrics, so their Raft state stands in for those. */
+  private static @Nullable Bounds bounds(MemberWindow member, ClusterWindow cluster) {
+    Bounds bounds = bounds(member.metrics(), MetricsReading::serverSeconds, cluster);
+    return bounds != null ? bounds : bounds(member.raft(), RaftReading::serverSeconds, cluster);
+  }
+
+  private static <T> @Nullable Bounds bounds(
+      List<ReadResult<T>> results, Function<T, @Nullable Long> clock, ClusterWindow cluster) {
+    double least = Double.NEGATIVE_INFINITY;
+    double most = Double.POSITIVE_INFINITY;
+    int answers = 0;
+    for (ReadResult<T> outcome : Lookback.within(results, cluster.nowNanos(), WINDOW_NANOS)) {
+      T reading = outcome.answer();
+      Long seconds = reading == null ? null : clock.apply(reading);
+      if (seconds == null) {
+        continue;
+      }
+      answers++;
+      least = Math.max(least, seconds - wall(outcome.endNanos(), cluster));
+      most = Math.min(most, seconds + 1 - wall(outcome.startNanos(), cluster));
+    }
+    // If the clock was set meanwhile, no single difference fits all answers.
+    return answers < ENOUGH || least > most ? null : new Bounds(least, most);
+  }
+
+  private static double wall(long nanos, ClusterWindow cluster) {
+    return (cluster.now().toEpochMilli() - (cluster.nowNanos() - nanos) / 1e6) / 1e3;
+  }
+
+  private static Suspicion wrong(MemberWindow member, double apart) {
+    return Suspicion.of(
+            member,
+            Cause.CLOCK,
+            Math.abs(apart) >= FAR_APART_SECONDS ? Severity.WARNING : Severity.INFO)
+        .text(
+            "its clock is at least "
+                + FigureText.seconds(Math.abs(apart))
+                + (apart > 0 ? " ahead of" : " behind")
+                + " the others'")
+        .evidence("clock_difference_seconds", apart, "HTTP Date header")
+        .after(5 * Lookback.SECOND);
+  }
+
+  private static Suspicion ownStep(long nanos) {
+    return Suspicion.of(Finding.CLUSTER, Cause.CLOCK, Severity.INFO)
+        .text(
+            "the clock of etcd-probe's machine jumped %s by %s%s"
+                .formatted(
+                    nanos > 0 ? "forwards" : "back",
+                    FigureText.nanos(Math.abs((double) nanos)),
+                    nanos > 0 ? ", or the machine was suspended" : ""))
+        .evidence("clock_step_seconds", nanos / 1e9, "clock_gettime")
+        .advice("check the time service of etcd-probe's machine (chrony, systemd-timesyncd)");
+  }
+}

@@ -1,0 +1,33 @@
+package io.etcdprobe.core.watch.sidecar;
+
+import io.etcdprobe.core.canstop.FreeSpace;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The volumes that hold a member's files.
+ *
+ * @param data the volume of its data directory, which holds the database
+ * @param wal the volume of its WAL; null if that is the same file system
+ */
+public record MemberVolumes(Storage data, @Nullable Storage wal) {
+
+  /**
+   * A volume and the device under it.
+   *
+   * @param volume its size and free space
+   * @param device its block device; null if it has none
+   * @param probed whether the probe's directory is on this file system
+   */
+  public record Storage(
+      HostReading.Volume volume, HostReading.@Nullable Device device, boolean probed) {}
+
+  /** Returns the volume that holds the WAL, whether or not it also holds the database. */
+  public Storage ofWal() {
+    return wal == null ? data : wal;
+  }
+
+  /** Returns the space that the member can still use. */
+  public FreeSpace freeSpace() {
+    return new FreeSpace(data.volume.usableBytes(), wal == null ? null : wal.volume.usableBytes());
+  }
+}

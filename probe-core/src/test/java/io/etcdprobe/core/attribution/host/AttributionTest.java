@@ -1,0 +1,363 @@
+package io.etcdprobe.core.attribution.host;
+
+import static io.etcdprobe.core.attribution.host.UsageHistory.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.etcdprobe.core.attribution.host.Attribution.State;
+import io.etcdprobe.core.attribution.host.Attribution.User;
+import io.etcdprobe.core.finding.Contributor.Confidence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Plays jobs on a machine, and asks who is the cause of a stall. */
+class AttributionTest {
+
+  private static List<String> names(Attribution found) {
+    assertThat(found.state()).isEqualTo(State.MORE);
+    return found.users().stream().map(user -> user.account().process()).toList();
+  }
+
+  @Test
+  void shouldNameTheBackupWithItsRateShareAndBegin() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 2)
+            .writes("backup", 594, 1000, 31)
+            .attribute(600, 605);
+
+    assertThat(names(found)).containsExactly("backup");
+    User backup = found.users().getFirst();
+    assertThat(backup.perSecond()).isCloseTo(31e6, within(1e6));
+    assertThat(backup.share()).isCloseTo(31 / 33.0, within(0.02));
+    assertThat(backup.sinceNanos()).isEqualTo(594 * SECOND);
+    assertThat(backup.pid()).isEqualTo(101);
+  }
+
+  @Test
+  void shouldNotNameWhoWritesAsMuchAllDay() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("logs", 0, 1000, 60)
+            .writes("backup", 594, 1000, 31)
+            .attribute(600, 605);
+
+    assertThat(names(found)).containsExactly("backup");
+  }
+
+  @Test
+  void shouldMentionWhoHasMostOfTheDiskAllTheTimeIfNobodyWroteMore() {
+    Attribution found = new ScriptedMachine().writes("logs", 0, 1000, 60).attribute(600, 605);
+
+    assertThat(found.state()).isEqualTo(State.AS_BEFORE);
+    assertThat(found.users()).extracting(user -> user.account().process()).containsExactly("logs");
+  }
+
+  /** They may have gone to another disk, so they are no use of this one "all the time". */
+  @Test
+  void shouldNotMentionWhoWroteMuchBeforeTheFirstReading() {
+    UsageHistory history = new UsageHistory();
+    Account other = ScriptedMachine.account("other");
+    for (int second = 0; second <= 20; second++) {
+      history.total(second * SECOND, new Amounts(second * 1_000_000L, 0, 0, 0), Long.MAX_VALUE);
+      long from = second == 0 ? -100 * SECOND : (second - 1) * SECOND;
+      long bytes = second == 0 ? 5_000_000_000L : 100_000;
+      history.add(second * SECOND, List.of(new Usage(other, 1, from, new Amounts(bytes, 0, 0, 0))));
+    }
+
+    assertThat(history.attribute(Resource.DISK, 16 * SECOND, 20 * SECOND))
+        .isEqualTo(Attribution.of(State.AS_BEFORE));
+  }
+
+  /** The disks received none of it since, so it does not wait for them either. */
+  @Test
+  void shouldNotNameWhoWroteMuchBeforeTheFirstReadingForWhatNoAccountHas() {
+    UsageHistory history = new UsageHistory();
+    Account database = ScriptedMachine.account("database");
+    long written = 0;
+    for (int second = 0; second <= 108; second++) {
+      written += second > 50 ? 40_000_000 : 1_000_000;
+      history.total(second * SECOND, new Amounts(written, 0, 0, 0), Long.MAX_VALUE);
+      Amounts sinceItsStart = new Amounts(5_000_000_000_000L, 0, 0, 0);
+      history.add(
+          second * SECOND,
+          second > 0
+              ? List.of()
+              : List.of(new Usage(database, 1, -8_000_000 * SECOND, sinceItsStart)));
+    }
+
+    assertThat(history.attribute(Resource.DISK, 55 * SECOND, 108 * SECOND))
+        .isEqualTo(Attribution.of(State.UNACCOUNTED));
+  }
+
+  @Test
+  void shouldNameNobodyOnAnIdleDisk() {
+    assertThat(new ScriptedMachine().writes("etcd", 0, 1000, 0.2).attribute(600, 605))
+        .isEqualTo(Attribution.of(State.AS_BEFORE));
+  }
+
+  @Test
+  void shouldNameNobodyForWhatNoAccountHas() {
+    assertThat(
+            new ScriptedMachine().writes("etcd", 0, 1000, 0.2).unseen(590, 40).attribute(600, 605))
+        .isEqualTo(Attribution.of(State.UNACCOUNTED));
+  }
+
+  @Test
+  void shouldNameAShortJobOfEachMinute() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writes("cron-job", 0, 1000, 80, 60, 2)
+            .attribute(601, 606);
+
+    assertThat(names(found)).containsExactly("cron-job");
+  }
+
+  @Test
+  void shouldNameAJobOfEachFewSecondsThatBeganWithTheProblem() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writes("import", 580, 1000, 80, 5, 1)
+            .attribute(600, 610);
+
+    assertThat(names(found)).containsExactly("import");
+  }
+
+  @Test
+  void shouldPreferWhoBeganJustBeforeToWhoBeganMinutesBefore() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("early", 360, 1000, 40)
+            .writes("late", 595, 1000, 30)
+            .attribute(600, 605);
+
+    assertThat(names(found)).containsExactly("late");
+  }
+
+  @Test
+  void shouldNameWhoTakesAPartOfADiskAtItsLimit() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("logs", 0, 594, 60)
+            .writes("logs", 594, 1000, 35)
+            .writes("newcomer", 594, 1000, 25)
+            .attribute(600, 605);
+
+    assertThat(names(found)).containsExactly("newcomer");
+  }
+
+  @Test
+  void shouldNameAJobThatTheDiskBoreForMinutes() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writes("restore", 420, 1000, 40)
+            .attribute(600, 605);
+
+    assertThat(names(found)).containsExactly("restore");
+    Long since = found.users().getFirst().sinceNanos();
+    assertThat(since).isCloseTo(420 * SECOND, within(2 * SECOND));
+  }
+
+  @Test
+  void shouldNameAJobThatEndedBeforeTheKernelWroteItsPages() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writesBack("untar", 572, 575, 100, 28)
+            .attribute(600, 603);
+
+    assertThat(names(found)).containsExactly("untar");
+    User untar = found.users().getFirst();
+    assertThat(untar.perSecond()).isCloseTo(100e6, within(1e6));
+    assertThat(untar.share()).isCloseTo(100 / 101.0, within(0.01));
+    assertThat(untar.sinceNanos()).isBetween(560 * SECOND, 572 * SECOND);
+  }
+
+  /** Its own writes reach the disk at once, as before, while those of the other one wait. */
+  @Test
+  void shouldNotNameWhoSyncsAllDayWhileTheKernelKeepsThePagesOfAnother() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("database", 0, 1000, 20)
+            .writesBack("untar", 590, 595, 100, 10)
+            .attribute(600, 606);
+
+    assertThat(names(found)).containsExactly("untar");
+  }
+
+  @Test
+  void shouldNameNobodyForPagesThatWereDeletedLongBeforeTheDiskWasBusy() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writesBack("temporary", 500, 510, 100, 5000)
+            .unseen(598, 40)
+            .attribute(600, 605);
+
+    assertThat(found).isEqualTo(Attribution.of(State.UNACCOUNTED));
+  }
+
+  /** Something without an account writes then: the kernel swaps, or serves files. */
+  @Test
+  void shouldNameNobodyForPagesThatWereDeletedJustBeforeTheDiskWasBusy() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .deletes("sort", 570, 574, 100, 592)
+            .unseen(596, 20)
+            .attribute(600, 605);
+
+    assertThat(found).isEqualTo(Attribution.of(State.UNACCOUNTED));
+  }
+
+  @Test
+  void shouldNameWhosePagesReachTheDiskAndNotWhoDeletedItsOwn() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("etcd", 0, 1000, 1)
+            .writesBack("untar", 572, 575, 100, 28)
+            .deletes("sort", 576, 578, 50, 585)
+            .attribute(600, 603);
+
+    assertThat(names(found)).containsExactly("untar");
+  }
+
+  @Test
+  void shouldNotKnowAnythingWithoutATimeBefore() {
+    assertThat(new ScriptedMachine().writes("logs", 0, 1000, 60).attribute(2, 4).state())
+        .isEqualTo(State.UNKNOWN);
+    assertThat(new UsageHistory().attribute(Resource.DISK, 0, 5).state()).isEqualTo(State.UNKNOWN);
+  }
+
+  @Test
+  void shouldNameWhoBeganSecondsAfterTheSidecar() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("logs", 0, 1000, 20)
+            .writes("backup", 11, 1000, 60)
+            .attribute(13, 18);
+
+    assertThat(names(found)).containsExactly("backup");
+  }
+
+  /** Whatever else writes all the time, and however it varies. */
+  @Test
+  void shouldNameTheOneThatBeganAndNoneOfThoseThatWriteAllTheTime() {
+    Random random = new Random(44);
+    int first = 0;
+    int plays = 300;
+    for (int play = 0; play < plays; play++) {
+      ScriptedMachine machine = new ScriptedMachine();
+      double all = 0;
+      for (int i = 0; i < 1 + random.nextInt(12); i++) {
+        double megabytes = random.nextDouble() * 20;
+        int period = 1 + random.nextInt(4);
+        int active = 1 + random.nextInt(period);
+        machine.writes("steady-" + i, 0, 2000, megabytes, period, active);
+        all += megabytes;
+      }
+      int stall = 200 + random.nextInt(1000);
+      int began = stall - random.nextInt(15);
+      machine.writes("culprit", began, 2000, 5 + 1.5 * all);
+      Attribution found = machine.attribute(stall, stall + 1 + random.nextInt(20));
+      List<String> named = found.state() == State.MORE ? names(found) : List.of();
+      assertThat(named).as("play %s", play).noneMatch(name -> name.startsWith("steady"));
+      first += named.equals(List.of("culprit")) ? 1 : 0;
+    }
+    assertThat(first).isGreaterThanOrEqualTo(plays * 95 / 100);
+  }
+
+  @Test
+  void shouldStayBounded() {
+    UsageHistory history = new UsageHistory();
+    for (int second = 0; second < 5000; second++) {
+      List<Usage> users = new ArrayList<>();
+      for (int i = 0; i < 100; i++) {
+        users.add(
+            new Usage(
+                new Account("process-" + (second + i), "/g"),
+                i,
+                (second - 1) * SECOND,
+                new Amounts(1_000_000L * i, 0, 1_000_000L * i, 0)));
+      }
+      history.total(second * SECOND, new Amounts(second, 0, 0, 0), Long.MAX_VALUE);
+      history.add(second * SECOND, users);
+    }
+    assertThat(history.size()).isLessThan(8000);
+  }
+
+  @Test
+  void shouldNotNameWhoVariesInAShortHistory() {
+    Attribution found =
+        new ScriptedMachine()
+            .writes("logs", 0, 1000, 20)
+            .writes("logs", 9, 1000, 15)
+            .writes("backup", 9, 1000, 40)
+            .attribute(13, 17);
+
+    assertThat(names(found)).containsExactly("backup");
+  }
+
+  @Test
+  void shouldNotNameASteadyWriterIfOneReadingHasTheTimeBeforeAndTheProblem() {
+    UsageHistory history = new UsageHistory();
+    for (int second = 0; second <= 17; second++) {
+      long written = 20_000_000L * second + 60_000_000L * Math.max(0, second - 9);
+      history.total(second * SECOND, new Amounts(written, 0, 0, 0), 0);
+    }
+    history.add(0, List.of());
+    history.add(
+        17 * SECOND,
+        List.of(
+            new Usage(ScriptedMachine.account("logs"), 1, 0, new Amounts(340_000_000, 0, 0, 0)),
+            new Usage(
+                ScriptedMachine.account("backup"),
+                2,
+                9 * SECOND,
+                new Amounts(480_000_000, 0, 0, 0))));
+
+    assertThat(names(history.attribute(Resource.DISK, 13 * SECOND, 17 * SECOND)))
+        .containsExactly("backup");
+  }
+
+  @Test
+  void shouldBeLessSureOfAJobThatRanBeforeOrIfTheTotalDidNotRise() {
+    for (ScriptedMachine machine :
+        List.of(
+            new ScriptedMachine().writes("cron-job", 0, 1000, 80, 60, 2),
+            new ScriptedMachine().writes("logs", 0, 590, 60).writes("newcomer", 590, 1000, 60))) {
+      assertThat(machine.attribute(601, 606).users())
+          .extracting(User::confidence)
+          .containsExactly(Confidence.MEDIUM);
+    }
+  }
+
+  @Test
+  void shouldHaveLowConfidenceWithoutATimeBefore() {
+    assertThat(new ScriptedMachine().writes("backup", 2, 1000, 60).attribute(3, 6).users())
+        .extracting(User::confidence)
+        .containsExactly(Confidence.LOW);
+  }
+
+  /** The total cannot rise, so nothing causes a reading when the process becomes busy. */
+  @Test
+  void shouldNameAnOldProcessThatTakesAPartOfBusyProcessors() {
+    UsageHistory history = new UsageHistory();
+    for (int second = 0; second <= 120; second++) {
+      history.total(second * SECOND, new Amounts(0, 0, 2 * second * SECOND, 0), 0);
+    }
+    history.add(0, List.of());
+    history.add(60 * SECOND, List.of());
+    Amounts used = new Amounts(0, 0, 10 * SECOND, 0);
+    history.add(
+        120 * SECOND, List.of(new Usage(ScriptedMachine.account("daemon"), 1, 60 * SECOND, used)));
+
+    assertThat(names(history.attribute(Resource.PROCESSOR, 119 * SECOND, 120 * SECOND)))
+        .containsExactly("daemon");
+  }
+}

@@ -1,0 +1,149 @@
+package io.etcdprobe.core.attribution.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Contributor.Use;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SidecarUsersTest {
+
+  private static final Instant MIDNIGHT = Instant.parse("2026-12-21T00:00:00Z");
+
+  private static Finding finding(String member, Cause cause, int second, Evidence... evidence) {
+    return new Finding(
+        member,
+        cause,
+        Severity.WARNING,
+        MIDNIGHT.plusSeconds(second),
+        "it is slow",
+        List.of(evidence),
+        "look");
+  }
+
+  private static WatchReport report(Finding... ofSidecar) {
+    return WatchReport.unknown(MIDNIGHT).withFindings(List.of(ofSidecar));
+  }
+
+  private static Finding completed(Finding finding, Finding... ofSidecar) {
+    return new SidecarUsers().complete(finding, report(ofSidecar));
+  }
+
+  private static Contributor writer(int second) {
+    return new Contributor(
+        Use.DISK_WRITES,
+        "tar",
+        7,
+        null,
+        null,
+        null,
+        31e6,
+        0.94,
+        MIDNIGHT.plusSeconds(second),
+        null);
+  }
+
+  /** The sidecar saw it 8 s earlier, and under another cause. */
+  @Test
+  void shouldCountFromTheBeginOfItsOwnFinding() {
+    Finding slow = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile tar ...", List.of(writer(1)));
+
+    Finding completed = completed(finding("m3", Cause.DISK_STALL, 15), slow);
+
+    assertThat(completed.text())
+        .isEqualTo(
+            "it is slow. Meanwhile tar wrote 31 MB/s to the same device, 94 % of all, beginning"
+                + " 14 s before");
+    assertThat(completed.contributors()).containsExactly(writer(1));
+  }
+
+  /** Its disk is still slow since a backup 14 hours ago, and now stalls for another reason. */
+  @Test
+  void shouldNotNameTheCulpritOfAnEarlierIncident() {
+    int later = 14 * 3600;
+    Finding slow = finding("m2", Cause.DISK_SLOW, 7).with("Meanwhile tar ...", List.of(writer(1)));
+    Finding stall = finding("m2", Cause.DISK_STALL, later);
+    Finding nobody = stall.with(UsageText.asBefore(Resource.DISK, List.of()), List.of());
+
+    assertThat(completed(stall, slow, nobody)).isEqualTo(nobody);
+    assertThat(completed(stall, slow)).as("not found by the sidecar").isSameAs(stall);
+  }
+
+  /** A second finding with the same cause is another incident. */
+  @Test
+  void shouldNameWhoWasNamedUntilTheFindingEnds() {
+    SidecarUsers users = new SidecarUsers();
+    Finding stall = finding("m2", Cause.DISK_STALL, 15);
+    Finding next = finding("m2", Cause.DISK_STALL, 3600);
+    Finding named = stall.with("Meanwhile tar ...", List.of(writer(1)));
+    Finding nobody = stall.with(UsageText.asBefore(Resource.DISK, List.of()), List.of());
+
+    assertThat(users.complete(stall, report(named)).contributors()).containsExactly(writer(1));
+    assertThat(users.complete(stall, report(nobody)).contributors()).containsExactly(writer(1));
+    assertThat(users.complete(stall, report()).contributors()).containsExactly(writer(1));
+    assertThat(users.complete(stall, null).contributors()).containsExactly(writer(1));
+    assertThat(users.complete(next, report())).isSameAs(next);
+    assertThat(users.complete(next, null)).isSameAs(next);
+  }
+
+  @Test
+  void shouldTakeNothingAboutAnotherMemberOrAnotherResource() {
+    Finding disk = finding("m3", Cause.DISK_SLOW, 7).with("Meanwhile", List.of(writer(1)));
+
+    for (Finding other :
+        List.of(
+            finding("m2", Cause.DISK_STALL, 15),
+            finding("m3", Cause.CPU_STARVED, 15),
+            finding("m3", Cause.NETWORK_SLOW, 15))) {
+      assertThat(completed(other, disk)).isSameAs(other);
+    }
+  }
+
+  /** Then the next place to look is the storage below, or the sidecar's rights. */
+  @ParameterizedTest
+  @EnumSource
+  void shouldSayThatTheSidecarNamesNobody(Resource resource) {
+    Finding finding =
+        resource == Resource.DISK
+            ? finding("m3", Cause.DISK_STALL, 15)
+            : finding(
+                "m3",
+                Cause.CPU_STARVED,
+                15,
+                new Evidence(
+                    resource == Resource.MEMORY ? "memory_pressure_ratio" : "cpu", 1, "kernel"));
+
+    for (String sentence :
+        List.of(
+            UsageText.asBefore(resource, List.of()),
+            UsageText.asBefore(resource, List.of(writer(1))),
+            UsageText.unaccounted(resource, false),
+            UsageText.unseen(resource))) {
+      Finding ofSidecar = finding.with(sentence, List.of());
+
+      assertThat(completed(finding, finding, ofSidecar).text()).isEqualTo(ofSidecar.text());
+    }
+  }
+
+  @Test
+  void shouldTakeOverDiscards() {
+    for (List<Contributor> named : List.of(List.<Contributor>of(), List.of(writer(1)))) {
+      String sentence =
+          UsageText.discarded(
+              1_500_000_000, named.isEmpty() ? "" : UsageText.more(named, MIDNIGHT.plusSeconds(7)));
+      Finding slow = finding("m3", Cause.DISK_SLOW, 7);
+
+      assertThat(completed(slow, slow.with(sentence, named)).text())
+          .isEqualTo("it is slow. " + sentence);
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.etcdprobe.core.attribution.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KeyCounterTest {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  private static byte[] key(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void shouldNameTheKeyThatFloodsAndTheGroupOfTheOthers() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 50; i++) {
+      counter.put(key("/registry/configmaps/kube-system/auth"), 300_000);
+    }
+    for (int i = 0; i < 450; i++) {
+      counter.put(key("/registry/leases/kube-node-lease/node" + i), 400);
+    }
+
+    KeyActivity activity = counter.over(10 * SECOND);
+
+    assertThat(activity.putsPerSecond()).isEqualTo(50);
+    assertThat(activity.uncountedShare()).isZero();
+    assertThat(activity.groups())
+        .extracting(KeyGroup::name)
+        .containsExactly("configmaps/kube-system/auth", "leases/kube-node-lease/*");
+    assertThat(activity.text(true))
+        .hasValue("configmaps/kube-system/auth: 5 writes/s of 300 kB, 99 % of all written bytes");
+    assertThat(activity.text(false))
+        .hasValue("leases/kube-node-lease/*: 45 writes/s of 440 B, 90 % of all writes");
+  }
+
+  @Test
+  void countsEachWriteOfALargeKeyAmongManySmallOnes() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 10_000; i++) {
+      if (i % 1000 == 0) {
+        counter.put(key("/registry/configmaps/shop/big"), 500_000);
+      }
+      counter.put(key("/registry/events/shop/e" + i), 100);
+    }
+
+    assertThat(counter.over(10 * SECOND).text(true).orElseThrow())
+        .startsWith("configmaps/shop/big: 1 writes/s of 500 kB, ");
+  }
+
+  @Test
+  void shouldCountAKeyOnlyOnce() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 100; i++) {
+      counter.put(key("/registry/pods/a/busy"), 1000);
+      counter.put(key("/registry/pods/a/p" + i), 1000);
+      counter.put(key("/registry/pods/b" + i + "/p"), 1000);
+    }
+
+    assertThat(counter.over(SECOND).groups())
+        .extracting(group -> group.name() + " " + Math.round(group.putsPerSecond()))
+        .containsExactlyInAnyOrder("pods/a/busy 100", "pods/a/* 100", "pods/* 100");
+  }
+
+  @Test
+  void shouldShowExpiredLeasesAsDeletes() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 60; i++) {
+      counter.delete(key("/registry/events/default/e" + i));
+    }
+    counter.put(key("/registry/pods/a/b"), 10);
+
+    KeyActivity activity = counter.over(2 * SECOND);
+
+    assertThat(activity.deletesPerSecond()).isEqualTo(30);
+    assertThat(activity.text(false)).hasValue("events/default/*: 30 deletes/s, 98 % of all writes");
+  }
+
+  @Test
+  void shouldNameNobodyIfNoneStandsOut() {
+    KeyCounter counter = new KeyCounter();
+    for (int i = 0; i < 100; i++) {
+      counter.put(key("key" + i), 10);
+    }
+
+    assertThat(counter.over(SECOND).text(true)).isEmpty();
+    assertThat(new KeyCounter().over(SECOND).groups()).isEmpty();
+  }
+
+  /** Against exact counting, with far more keys than are kept. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void shouldNeverOverstateAndMissLittle(long seed) {
+    Random random = new Random(seed);
+    KeyCounter counter = new KeyCounter();
+    Map<String, Double> exact = new HashMap<>();
+    long all = 0;
+    for (int i = 0; i < 60_000; i++) {
+      // Many keys once, few keys often.
+      int rank = (int) Math.min(1e9, 1 / Math.pow(random.nextDouble(), 1.0 + seed % 3));
+      String name = "r" + rank % 7 + "/n" + rank % 50 + "/k" + rank;
+      long size = 1 + random.nextInt(2000);
+      byte[] key = key("/registry/" + name);
+      counter.put(key, size);
+      all += key.length + size;
+      exact.merge(name, (double) key.length + size, Double::sum);
+    }
+
+    KeyActivity activity = counter.over(SECOND);
+
+    assertThat(activity.uncountedShare()).isBetween(0.0, 0.008);
+    double sum = 0;
+    for (KeyGroup group : activity.groups()) {
+      sum += group.bytesShare();
+      if (!group.name().endsWith("/*")) {
+        double share = exact.getOrDefault(group.name(), 0.0) / all;
+        assertThat(group.bytesShare())
+            .isLessThanOrEqualTo(share + 1e-9)
+            .isCloseTo(share, within(activity.uncountedShare() + 1e-9));
+      }
+    }
+    assertThat(sum).isLessThanOrEqualTo(1 + 1e-9);
+    double total = all;
+    exact.forEach(
+        (name, size) -> {
+          if (size / total > 0.05 + activity.uncountedShare()) {
+            assertThat(activity.groups()).extracting(KeyGroup::name).contains(name);
+          }
+        });
+  }
+
+  @Test
+  void shouldKeepFewNamesOfAMillionKeys() {
+    HeavyHitters figure = new HeavyHitters(100);
+    for (int i = 0; i < 1_000_000; i++) {
+      figure.add("key" + i, 1);
+      figure.add("busy", i % 10 == 0 ? 1 : 0);
+      assertThat(figure.items().size()).isLessThanOrEqualTo(200);
+    }
+
+    assertThat(figure.error()).isLessThanOrEqualTo(1_100_000 / 100);
+    assertThat(figure.weight("busy")).isBetween(100_000 - figure.error(), 100_000L);
+  }
+}

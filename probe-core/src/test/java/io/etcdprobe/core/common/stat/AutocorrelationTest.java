@@ -1,0 +1,27 @@
+package io.etcdprobe.core.common.stat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class AutocorrelationTest {
+
+  @Test
+  void shouldKnowHowManyNeighboursResembleEachOther() {
+    SplittableRandom random = new SplittableRandom(7);
+    Autocorrelation apart = new Autocorrelation();
+    Autocorrelation alike = new Autocorrelation();
+    double last = 0;
+    for (int i = 0; i < 10_000; i++) {
+      double value = random.nextGaussian();
+      apart.add(10 + value);
+      last = 0.9 * last + Math.sqrt(1 - 0.81) * value;
+      alike.add(10 + last);
+    }
+
+    // (1 + 0.9) / (1 - 0.9), the autocorrelation time of such a series
+    assertThat(alike.time()).isBetween(12.0, 30.0);
+    assertThat(apart.time()).isLessThan(3);
+  }
+}

@@ -1,0 +1,229 @@
+package io.etcdprobe.core.disk.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.testing.FullTier;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DiskComparisonTest {
+
+  private static final double NANOS = 400_000;
+  private static final SimulatedDisk DISK = new SimulatedDisk(NANOS, 10, 0);
+  private static final int PAIRS = 100;
+
+  /** Writes resemble each other for up to 2 s, or the disk is slower for some seconds. */
+  @FullTier("a hundred comparisons of each kind; the next test makes two of them")
+  @ParameterizedTest
+  @CsvSource({"10, 0, 40", "100, 0, 40", "300, 0, 40", "100, 0, 10"})
+  void shouldCallADiskOfAnyKindLikeItself(int neighbours, int seconds, int length) {
+    shouldCallTheSameDiskDifferentInAtMostFiveOfAHundredComparisons(neighbours, seconds, length);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, 40", "30, 3, 40"})
+  void shouldCallTheSameDiskDifferentInAtMostFiveOfAHundredComparisons(
+      int neighbours, int seconds, int length) {
+    SimulatedDisk disk = new SimulatedDisk(NANOS, neighbours, seconds);
+
+    long different =
+        IntStream.range(0, PAIRS)
+            .filter(i -> outcome(disk.run(length, 2 * i), disk.run(length, 2 * i + 1)) != null)
+            .count();
+
+    assertThat(different).isLessThanOrEqualTo(PAIRS / 20);
+  }
+
+  @FullTier("a hundred comparisons of each kind; the next test makes one of them")
+  @ParameterizedTest
+  @CsvSource({"0, 40, 99", "10, 60, 95"})
+  void shouldSeeInLongerOrSteadierRunsToo(int neighbours, int length, int least) {
+    shouldSeeThatADiskIsSlowerByAFifth(neighbours, length, least);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 40, 85"})
+  void shouldSeeThatADiskIsSlowerByAFifth(int neighbours, int length, int least) {
+    SimulatedDisk disk = new SimulatedDisk(NANOS, neighbours, 0);
+
+    List<ComparisonOutcome> seen =
+        IntStream.range(0, PAIRS)
+            .mapToObj(i -> outcome(disk.run(length, 2 * i), disk.times(1.2).run(length, 2 * i + 1)))
+            .filter(outcome -> outcome != null)
+            .toList();
+
+    assertThat(seen).hasSizeGreaterThanOrEqualTo(least).containsOnly(ComparisonOutcome.WORSE);
+  }
+
+  private static ComparisonOutcome outcome(DiskReport first, DiskReport second) {
+    ComparisonOutcome outcome = compared(first, second).pairs().getFirst().outcome();
+    return outcome == ComparisonOutcome.NO_DIFFERENCE ? null : outcome;
+  }
+
+  @Test
+  void shouldSayTheSameWhicheverRunIsFirst() {
+    for (int seed = 0; seed < 40; seed += 2) {
+      DiskReport one = new SimulatedDisk(NANOS, 10, 5, 4).run(20 + seed, seed);
+      DiskReport other = new SimulatedDisk(NANOS * (1 + seed / 40.0), 3, 0, 1).run(30, seed + 1);
+
+      Pair there = compared(one, other).pairs().getFirst();
+      Pair back = compared(other, one).pairs().getFirst();
+
+      for (int i = 0; i < there.differences().size(); i++) {
+        Ratio ratio = there.differences().get(i).ratio();
+        Ratio inverse = back.differences().get(i).ratio().inverse();
+        assertThat(ratio.low()).isCloseTo(inverse.low(), within(1e-3 * ratio.low()));
+        assertThat(ratio.intervalText()).isEqualTo(inverse.intervalText());
+        assertThat(!(ratio.estimate() < ratio.low() || ratio.estimate() > ratio.high())).isTrue();
+      }
+      assertThat(back.outcome().ordinal()).isEqualTo(2 - there.outcome().ordinal());
+    }
+  }
+
+  @Test
+  void shouldRankDisksAsFastAsTheyAre() {
+    Comparison comparison =
+        compared(
+            DISK.times(3).run(40, 1), DISK.run(40, 2), DISK.times(9).run(40, 3), DISK.run(40, 4));
+
+    assertThat(comparison.runs()).extracting(ComparedRun::rank).containsExactly(3, 1, 4, 1);
+    assertThat(comparison.summary())
+        .isEqualTo("1 and 3 are the best of 4; no difference shown between them");
+    assertThat(comparison.notWorse()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
+  void shouldPreferASlowerDiskToOneThatStalls() {
+    SimulatedDisk stalling = new SimulatedDisk(NANOS, 0, 0, 12);
+
+    Comparison comparison = compared(stalling.run(120, 1), DISK.times(2).run(120, 2));
+
+    assertThat(comparison.pairs().getFirst().outcome()).isEqualTo(ComparisonOutcome.BETTER);
+    assertThat(comparison.summary())
+        .startsWith("1 is better than 0: stalls/min 0 against ")
+        .endsWith("; but worse in fdatasync p99, fdatasync p50, bbolt commit p50");
+  }
+
+  @Test
+  void shouldNotCallADiskGoodEnoughAfterAMoment() {
+    assertThat(compared(DISK.run(40, 1), DISK.run(40, 2)).notWorse()).isEqualTo(Status.PASS);
+
+    Comparison moment = compared(DISK.run(4, 1), DISK.run(4, 2));
+
+    assertThat(moment.notWorse()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(moment.summary()).contains("too short to show much");
+  }
+
+  @Test
+  void shouldNotBlameADiskForBusyProcessors() {
+    DiskReport first = DISK.run(40, 1);
+    DiskReport slower = DISK.times(2).run(40, 2);
+    assertThat(compared(first, slower).notWorse()).isEqualTo(Status.FAIL);
+
+    Comparison busy = compared(first, SimulatedDisk.onBusyHost(slower));
+
+    assertThat(busy.notWorse()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(busy.summary()).endsWith("processors were busy, so the disk need not be the cause");
+    assertThat(busy.notes())
+        .singleElement()
+        .asString()
+        .startsWith("processors were busy during 1:");
+  }
+
+  @Test
+  void shouldNameALimitOnARunsOwnWrites() {
+    DiskReport slower = SimulatedDisk.limited(DISK.times(2).run(40, 2));
+
+    assertThat(compared(DISK.run(40, 1), slower).notes())
+        .containsExactly(
+            "1 was measured with a limit on its own writes: this limit, not the disk, may make it"
+                + " slower");
+  }
+
+  @Test
+  void shouldNotBlameADiskForAHostThatStoodStill() {
+    Comparison paused =
+        compared(DISK.run(60, 1), SimulatedDisk.onPausedHost(DISK.times(1.01).run(60, 2)));
+
+    assertThat(paused.pairs().getFirst().outcome()).isEqualTo(ComparisonOutcome.WORSE);
+    assertThat(paused.notWorse()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(paused.summary()).endsWith("so the disk need not be the cause");
+    assertThat(paused.notes()).singleElement().asString().contains("busy during 1:");
+  }
+
+  @Test
+  void shouldNotCallADiskGoodEnoughForItsMedianAlone() {
+    SimulatedDisk quicker = DISK.times(0.4);
+
+    Comparison moment = compared(DISK.run(4, 1), quicker.run(4, 2));
+
+    assertThat(moment.summary())
+        .startsWith("1 is better than 0: ")
+        .contains(" p50 ")
+        .endsWith("too short to rule out an fdatasync p99 that is twice as long");
+    assertThat(moment.notWorse()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(compared(quicker.run(4, 2), DISK.run(4, 1)).summary())
+        .endsWith("too short to rule out an fdatasync p99 that is twice as long");
+
+    Comparison minute = compared(DISK.run(60, 1), quicker.run(60, 2));
+
+    assertThat(minute.notWorse()).isEqualTo(Status.PASS);
+    assertThat(minute.summary()).doesNotContain("too short");
+  }
+
+  /** Below its cap, a disk with a cap on writes has the latencies of one without. */
+  @Test
+  void shouldFindTheDiskWithACapOnWrites() {
+    DiskReport free = SimulatedDisk.inBurst(DISK.run(40, 1), 2_800);
+    DiskReport alike = SimulatedDisk.inBurst(DISK.run(40, 2), 2_300);
+    DiskReport capped = SimulatedDisk.inBurst(DISK.run(40, 2), 297);
+
+    assertThat(compared(free, alike).pairs().getFirst().outcome())
+        .isEqualTo(ComparisonOutcome.NO_DIFFERENCE);
+    assertThat(compared(free, capped).summary())
+        .startsWith("0 is better than 1: write in a burst 357 µs against 3.37 ms");
+  }
+
+  @Test
+  void shouldSayMoreCautiouslyWhatItSaysOfMore() {
+    DiskReport first = DISK.run(40, 1);
+    DiskReport second = DISK.run(40, 2);
+
+    Ratio alone = compared(first, second).pairs().getFirst().differences().getLast().ratio();
+    Ratio among =
+        compared(first, second, DISK.run(40, 3), DISK.run(40, 4))
+            .pairs()
+            .getFirst()
+            .differences()
+            .getLast()
+            .ratio();
+
+    assertThat(among.low()).isLessThan(alone.low());
+    assertThat(among.high()).isGreaterThan(alone.high());
+  }
+
+  @Test
+  void shouldRefuseTheSameRunTwice() {
+    DiskReport run = DISK.run(4, 1);
+
+    assertThatThrownBy(() -> DiskComparison.of("", List.of("x/a", "x/b"), List.of(run, run)))
+        .isInstanceOf(IncomparableException.class)
+        .hasMessage("a and b are the same run; give the results of different runs");
+  }
+
+  private static Comparison compared(DiskReport... runs) {
+    List<String> names = IntStream.range(0, runs.length).mapToObj(Integer::toString).toList();
+    try {
+      return DiskComparison.of("", names, List.of(runs));
+    } catch (IncomparableException refused) {
+      throw new AssertionError(refused);
+    }
+  }
+}

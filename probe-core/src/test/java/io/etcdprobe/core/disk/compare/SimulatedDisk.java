@@ -1,0 +1,171 @@
+package io.etcdprobe.core.disk.compare;
+
+import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.latency.DependenceEstimator;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.latency.SampleDependence;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.SequentialIops;
+import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.Verdict;
+import io.etcdprobe.core.disk.WorkloadFacts;
+import io.etcdprobe.core.disk.WritePattern;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Disks whose truth is known, and runs on them.
+ *
+ * @param nanos median of its latencies
+ * @param neighbours how many writes in a row resemble each other, 0 for none
+ * @param seconds how long it stays slower or quicker than usual, 0 if it never is
+ * @param stallsPerMinute stalls of 150 ms, which come at random
+ */
+record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPerMinute) {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final int WRITES = 150;
+  private static final int COMMITS = 9;
+  private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
+
+  SimulatedDisk(double nanos, int neighbours, int seconds) {
+    this(nanos, neighbours, seconds, 0);
+  }
+
+  SimulatedDisk times(double factor) {
+    return new SimulatedDisk(nanos * factor, neighbours, seconds, stallsPerMinute);
+  }
+
+  /** The result of a run of so many seconds. Equal seeds give equal runs. */
+  DiskReport run(int length, long seed) {
+    RandomGenerator random = new SplittableRandom(seed);
+    Recorded fsync = new Recorded();
+    Recorded commit = new Recorded();
+    List<Stall> stalls = new ArrayList<>();
+    double level = random.nextGaussian();
+    double near = random.nextGaussian();
+    double keep = neighbours == 0 ? 0 : Math.exp(-1.0 / neighbours);
+    for (int second = 0; second < length; second++) {
+      if (seconds > 0 && random.nextInt(seconds) == 0) {
+        level = random.nextGaussian();
+      }
+      double now = Math.log(nanos) + (seconds > 0 ? 0.15 * level : 0);
+      for (int i = 0; i < WRITES; i++) {
+        near = keep * near + Math.sqrt(1 - keep * keep) * random.nextGaussian();
+        fsync.add(now + 0.3 * near + 0.3 * random.nextGaussian());
+        if (i % (WRITES / COMMITS) == 0) {
+          commit.add(now + 1 + 0.3 * near + 0.3 * random.nextGaussian());
+        }
+      }
+      if (random.nextDouble() < stallsPerMinute / 60) {
+        fsync.add(Math.log(150e6));
+        stalls.add(
+            new Stall(
+                START.plusNanos(second * SECOND), 150_000_000, Phase.WAL_FSYNC, StallOrigin.DISK));
+      }
+      fsync.second();
+      commit.second();
+    }
+    return report(length * SECOND, START.plusSeconds(seed), fsync, commit, stalls);
+  }
+
+  /** The same result from a host whose processors were busy. */
+  static DiskReport onBusyHost(DiskReport run) {
+    return RecordBuilder.from(run)
+        .with("warnings", List.of(new TargetWarning("cpu-contention", "busy", false)))
+        .build();
+  }
+
+  /** The same result from a control group with a limit on its writes. */
+  static DiskReport limited(DiskReport run) {
+    return RecordBuilder.from(run)
+        .with("warnings", List.of(new TargetWarning("io-limit", "only 120 writes a second", false)))
+        .build();
+  }
+
+  /** The same result from a host that stood still each other second, for 150 ms. */
+  static DiskReport onPausedHost(DiskReport run) {
+    List<Stall> pauses = new ArrayList<>();
+    for (long at = 0; at < run.workload().measuredNanos(); at += 2 * SECOND) {
+      pauses.add(
+          new Stall(run.start().plusNanos(at), 150_000_000, Phase.WAL_FSYNC, StallOrigin.HOST));
+    }
+    return RecordBuilder.from(run).with("stalls", pauses).with("stallCount", pauses.size()).build();
+  }
+
+  /** The same result, with so many writes a second back to back. */
+  static DiskReport inBurst(DiskReport run, double perSecond) {
+    SequentialIops writes =
+        new SequentialIops(
+            perSecond,
+            new Interval(0.98 * perSecond, 1.02 * perSecond),
+            5,
+            (long) (5 * perSecond),
+            5 * SECOND,
+            1_000_000,
+            null);
+    return RecordBuilder.from(run).with("backToBack", writes).build();
+  }
+
+  private static DiskReport report(
+      long measured, Instant start, Recorded fsync, Recorded commit, List<Stall> stalls) {
+    WorkloadFacts workload =
+        RecordBuilder.of(WorkloadFacts.class)
+            .with("pattern", WritePattern.ETCD)
+            .with("ratePerSecond", (double) WRITES)
+            .with("sizeBytes", 2300)
+            .with("measuredNanos", measured)
+            .build();
+    Map<Phase, LatencyProfile> latency =
+        Map.of(
+            Phase.WAL_FSYNC, LatencyProfile.of(fsync.all, 0),
+            Phase.BACKEND_COMMIT, LatencyProfile.of(commit.all, 0));
+    return RecordBuilder.of(DiskReport.class)
+        .with("start", start)
+        .with("verdict", new Verdict(Status.PASS, 1, "", List.of()))
+        .with("workload", workload)
+        .with("latency", latency)
+        .with("stalls", stalls)
+        .with("stallCount", stalls.size())
+        .with("samplesPerIndependent", new DiskReport.Dependence(fsync.alike(), commit.alike()))
+        .build();
+  }
+
+  private static final class Recorded {
+
+    final Histogram all = empty();
+    private final Histogram second = empty();
+    private final DependenceEstimator blocks = new DependenceEstimator();
+
+    /** Whole microseconds are enough, and a histogram is read sooner that grows only for stalls. */
+    private static Histogram empty() {
+      Histogram histogram = new Histogram(1000, 2_000_000, 3);
+      histogram.setAutoResize(true);
+      return histogram;
+    }
+
+    void add(double logNanos) {
+      second.recordValue((long) Math.exp(logNanos));
+    }
+
+    void second() {
+      blocks.add(second);
+      all.add(second);
+      second.reset();
+    }
+
+    SampleDependence alike() {
+      return blocks.alike(all);
+    }
+  }
+}

@@ -1,0 +1,326 @@
+package io.etcdprobe.core.preflight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.preflight.PathCheck.Name;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PathJudgeTest {
+
+  private static final long MILLI = 1_000_000;
+
+  private final PathJudge judge =
+      new PathJudge(PathLimits.defaults(ElectionTiming.DEFAULT), ElectionTiming.DEFAULT);
+
+  private PathCheck check(Traces.Builder path, Name name) {
+    return judge.judge(path.measured()).stream()
+        .filter(check -> check.name() == name)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void shouldPassAPathThatIsWell() {
+    List<PathCheck> checks = judge.judge(Traces.path().measured());
+
+    assertThat(checks).hasSize(Name.values().length - 1);
+    assertThat(checks)
+        .allSatisfy(check -> assertThat(check.status()).as(check.reason()).isEqualTo(Status.PASS));
+  }
+
+  @Test
+  void shouldNameAHoleForLargePacketsWithItsDirectionAndTheRightMtu() {
+    Traces.Builder path = Traces.path();
+    path.down = new PathMtu(1500, 1450, PathMtu.Kind.SILENT);
+    path.requestDown = Transfer.NONE;
+
+    PathCheck mtu = check(path, Name.MTU);
+    assertThat(mtu.status()).isEqualTo(Status.FAIL);
+    assertThat(mtu.reason()).startsWith("b to a: packets over 1450 bytes vanish");
+    assertThat(mtu.advice())
+        .contains("to 1450", "tcp_mtu_probing=1")
+        .doesNotContain("ip route flush cache");
+  }
+
+  @Test
+  void shouldOnlyWarnWhereTcpGetsThroughANarrowerPath() {
+    Traces.Builder path = Traces.path();
+    path.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
+
+    PathCheck mtu = check(path, Name.MTU);
+    assertThat(mtu.status()).isEqualTo(Status.WARN);
+    assertThat(mtu.reason())
+        .isEqualTo(
+            "a to b: the interface has 1500, the path 1400, reported by a router or set in a"
+                + " route");
+    assertThat(mtu.advice())
+        .contains("if you have just changed it: ip route flush cache on both hosts");
+  }
+
+  @Test
+  void shouldNotCallASlowWayAHole() {
+    Traces.Builder path = Traces.path();
+    path.requestUp = Transfer.NONE;
+
+    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.PASS);
+    PathCheck bandwidth = check(path, Name.BANDWIDTH);
+    assertThat(bandwidth.status()).isEqualTo(Status.FAIL);
+    assertThat(bandwidth.reason())
+        .isEqualTo("a to b: a request of 1.5 MB did not get through within 5 s");
+    assertThat(bandwidth.advice()).doesNotContain("MTU");
+  }
+
+  @Test
+  void shouldThinkOfAHoleWhereNoDatagramTellsTheMtu() {
+    Traces.Builder path = Traces.path();
+    path.up = PathMtu.unknown(1500);
+    path.requestUp = Transfer.NONE;
+
+    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.BANDWIDTH).advice())
+        .endsWith("; or large packets vanish: try a smaller MTU");
+  }
+
+  @Test
+  void shouldNotFailTheLossForASingleOutage() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> k >= 1000 && k < 1050, k -> false);
+
+    assertThat(check(path, Name.LOSS).status()).as("one event").isEqualTo(Status.WARN);
+    assertThat(check(path, Name.BURST).status()).as("500 ms").isEqualTo(Status.WARN);
+  }
+
+  @Test
+  void shouldSayWhichWayDatagramsArrive() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> false, k -> true);
+
+    assertThat(check(path, Name.LOSS).reason())
+        .isEqualTo("a to b: datagrams arrive, but no answer comes back");
+  }
+
+  @Test
+  void shouldFailALossOnlyWhenItsIntervalIsBeyondTheLimit() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> k % 300 == 0, k -> false);
+    assertThat(check(path, Name.LOSS).status()).as("10 of 3000").isEqualTo(Status.WARN);
+
+    path.udp = Traces.udp(3000, k -> k % 30 == 0, k -> false);
+    assertThat(check(path, Name.LOSS).status()).as("100 of 3000").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.LOSS).reason()).contains("a to b: 100 of 3000 lost, 3.33 %");
+
+    path.udp = Traces.whole(100);
+    PathCheck few = check(path, Name.LOSS);
+    assertThat(few.status()).as("0 of 100 may be 3 %%").isEqualTo(Status.INCONCLUSIVE);
+    assertThat(few.reason()).contains("0 of 100 lost, at most 2.95 %");
+  }
+
+  @Test
+  void shouldFailAnOutageThatMakesTcpSilentForLonger() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> false, k -> k >= 1000 && k < 1061);
+
+    PathCheck burst = check(path, Name.BURST);
+    assertThat(burst.status()).isEqualTo(Status.FAIL);
+    assertThat(burst.reason()).isEqualTo("b to a: everything was lost for 610 ms");
+  }
+
+  @Test
+  void shouldNotBlameThePathForOurOwnStandstill() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> false, k -> k >= 1000 && k < 1061);
+    long[] after = new long[300];
+    Arrays.fill(after, MILLI);
+    // Nothing comes for 700 ms, then all at once.
+    for (int i = 0; i < 7; i++) {
+      after[100 + i] = (700 - 100 * i) * MILLI;
+    }
+    path.beats = Traces.stream(30_100 * MILLI, after);
+    path.far = new HostLoad(0, 0, 0, 0, 0, 0, 0, 0, 650 * MILLI, MILLI / 10);
+
+    assertThat(check(path, Name.BURST).status()).as("lost is lost").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.STREAM).reason())
+        .contains("etcd-probe itself woke up to 650 ms late");
+  }
+
+  @Test
+  void shouldNotBlameThePathForRoundTripsOfBusyProcessors() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
+
+    assertThat(check(path, Name.RTT).status()).as("2 %% of 80 ms").isEqualTo(Status.FAIL);
+    path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
+    PathCheck ours = check(path, Name.RTT);
+    assertThat(ours.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(ours.reason()).contains("etcd-probe itself woke up to 100 ms late");
+    assertThat(check(path, Name.HOST).reason()).contains("a: work waited for a processor 90 %");
+  }
+
+  @Test
+  void shouldNotBlameThePathForFewLongWaitsOnABusyHost() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.late(3000, k -> k % 60 == 0, 80 * MILLI);
+    long[] after = new long[300];
+    Arrays.fill(after, MILLI);
+    for (int i = 0; i < 4; i++) {
+      after[100 + i] = (400 - 100 * i) * MILLI;
+    }
+    path.beats = Traces.stream(30_100 * MILLI, after);
+    // One waking in a thousand was late: neither its p99 nor its longest explains the silence.
+    path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 70 * MILLI, MILLI / 10);
+
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.RTT).reason()).endsWith("where work waits for a processor");
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.INCONCLUSIVE);
+    path.far = new HostLoad(0, 0.1, 0, 0, 0, 0, 0, 0, 70 * MILLI, MILLI / 10);
+    assertThat(check(path, Name.RTT).status()).as("idle hosts").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.STREAM).status()).as("idle hosts").isEqualTo(Status.WARN);
+  }
+
+  @Test
+  void shouldNotBlameThePathForABusyHostThatWokeUsInTime() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
+    path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 20 * MILLI, MILLI / 10);
+
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.RTT).reason()).endsWith("where work waits for a processor");
+    assertThat(check(path, Name.HOST).reason()).startsWith("b: work waited for a processor 90 %");
+  }
+
+  @Test
+  void shouldStillWarnOfALongPathBetweenBusyHosts() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.late(3000, k -> true, 50 * MILLI);
+    path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
+
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.WARN);
+    path.udp = Traces.late(3000, k -> true, 70 * MILLI);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
+  void shouldPassAPathWhoseBandwidthNobodyAskedFor() {
+    Traces.Builder path = Traces.path();
+    path.bulk = Transfer.SKIPPED;
+
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.PASS);
+    path.requestUp = Transfer.NONE;
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
+  void shouldSayThatAMemberCannotBeReached() {
+    Traces.Builder path = Traces.path();
+    path.failure = "no port of b can be reached";
+    path.port = new PortCheck(2380, 0, "nothing listens there");
+
+    List<PathCheck> checks = judge.judge(path.measured());
+    assertThat(checks)
+        .extracting(PathCheck::name)
+        .containsExactly(Name.NAMES, Name.PORTS, Name.PROBE);
+    assertThat(checks.get(1).status()).isEqualTo(Status.FAIL);
+    assertThat(checks.get(1).reason()).isEqualTo("port 2380: nothing listens there");
+  }
+
+  @Test
+  void shouldTellTheClocksDifferenceWithItsError() {
+    Traces.Builder path = Traces.path();
+    PathCheck clock = check(path, Name.CLOCK);
+
+    // The two ways of the trace differ by 20 µs, of which half is taken for the clock's.
+    assertThat(clock.reason()).isEqualTo("the other clock is 10 µs behind (± 50 µs)");
+    UdpTrace whole = path.udp;
+    path.udp =
+        new UdpTrace(
+            Traces.INTERVAL,
+            whole.sent(),
+            whole.taken(),
+            whole.answered(),
+            whole.got(),
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            -91_000_000_000L);
+    assertThat(check(path, Name.CLOCK).status()).isEqualTo(Status.WARN);
+    assertThat(check(path, Name.CLOCK).reason()).startsWith("the other clock is 90 s behind");
+  }
+
+  @Test
+  void shouldFailAPathThatSpoilsData() {
+    Traces.Builder path = Traces.path();
+    path.requestUp = new Transfer(3 << 19, MILLI, true, false);
+
+    PathCheck integrity = check(path, Name.INTEGRITY);
+    assertThat(integrity.status()).isEqualTo(Status.FAIL);
+    assertThat(integrity.reason()).startsWith("a to b: a TCP transfer arrived");
+  }
+
+  @Test
+  void shouldReckonHowLongASnapshotTakes() {
+    Traces.Builder path = Traces.path();
+    path.bulk = new Transfer(25_000_000, 2_000_000_000, true, true);
+
+    PathCheck bandwidth = check(path, Name.BANDWIDTH);
+    assertThat(bandwidth.status()).isEqualTo(Status.WARN);
+    assertThat(bandwidth.reason())
+        .contains("12.5 MB/s there", "a snapshot of 2 GiB takes 2.86 min", "8 GiB takes 11.5 min");
+  }
+
+  @Test
+  void shouldNotBlameTheLinkForTheRateOfABusyHost() {
+    Traces.Builder path = Traces.path();
+    path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, MILLI, MILLI / 10);
+    path.bulk = new Transfer(130_000_000, 2_000_000_000, true, true);
+
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.BANDWIDTH).reason()).contains("65 MB/s there", "processor time");
+    path.bulk = new Transfer(10_000_000, 2_000_000_000, true, true);
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
+  void shouldInventNoRoundTripWhereTheConnectionBroke() {
+    Traces.Builder path = Traces.path();
+    path.udp = UdpTrace.NONE;
+    path.notesLost = "the other side closed the connection";
+    long[] after = new long[300];
+    Arrays.fill(after, 0, 100, MILLI / 10);
+    path.beats = Traces.stream(30_100 * MILLI, after);
+
+    for (Name name : List.of(Name.LOSS, Name.BURST, Name.CLOCK)) {
+      assertThat(check(path, name).status()).isEqualTo(Status.INCONCLUSIVE);
+      assertThat(check(path, name).reason())
+          .isEqualTo("what b noted is lost: the other side closed the connection");
+    }
+    PathCheck rtt = check(path, Name.RTT);
+    assertThat(rtt.status()).as("100 answers are too few").isEqualTo(Status.INCONCLUSIVE);
+    assertThat(rtt.reason()).startsWith("over TCP: p50 100 µs, p99 100 µs, max 100 µs");
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.FAIL);
+    assertThat(PathTimingAdvice.of(List.of(path.measured()), List.of(), ElectionTiming.DEFAULT))
+        .extracting(PathTimingAdvice::changes)
+        .isEqualTo(false);
+  }
+
+  @Test
+  void shouldSayWhatDatagramsWouldTellWhereNonePass() {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.udp(3000, k -> true, k -> true);
+
+    for (Name name : List.of(Name.LOSS, Name.BURST, Name.CLOCK)) {
+      assertThat(check(path, name).status()).isEqualTo(Status.INCONCLUSIVE);
+      assertThat(check(path, name).reason()).isEqualTo("no datagram was answered");
+    }
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.PASS);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.PASS);
+    assertThat(check(path, Name.RTT).reason()).startsWith("over TCP: p50 100 µs");
+  }
+}

@@ -1,0 +1,185 @@
+package io.etcdprobe.core.preflight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.forecast.StallForecaster;
+import io.etcdprobe.core.disk.forecast.StallHistory;
+import io.etcdprobe.core.preflight.PathTimingAdvice.DiskNeed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PreflightTest {
+
+  private static final long MILLI = 1_000_000;
+  private static final ElectionTiming TIMING = ElectionTiming.DEFAULT;
+  private static final List<String> MEMBERS = List.of("a", "b");
+
+  private static Preflight preflight(String... waivers) {
+    return new Preflight(
+        TIMING,
+        PathLimits.defaults(TIMING),
+        Arrays.stream(waivers).map(text -> IgnoredCheck.of(text, MEMBERS)).toList());
+  }
+
+  private static Traces.Builder slow(long roundTripNanos) {
+    Traces.Builder path = Traces.path();
+    path.udp = Traces.late(3000, k -> true, roundTripNanos - Traces.UP - Traces.DOWN);
+    return path;
+  }
+
+  private static PreflightReport report(Preflight preflight, Traces.Builder a, DiskNeed... disks) {
+    List<PairReport> pairs = new ArrayList<>();
+    pairs.addAll(preflight.judge("a", "b", List.of(a.record())));
+    pairs.addAll(preflight.judge("b", "a", List.of(Traces.path().record())));
+    return preflight.report("1", Instant.EPOCH, List.of("a", "b"), pairs, 2, List.of(disks));
+  }
+
+  @Test
+  void shouldAdviseOneAndAHalfRoundTripsAndTenHeartbeats() {
+    PreflightReport report = report(preflight(), slow(130 * MILLI));
+
+    assertThat(report.status()).isEqualTo(Status.FAIL);
+    assertThat(report.advice().changes()).isTrue();
+    assertThat(report.advice().timing())
+        .isEqualTo(new ElectionTiming(Duration.ofMillis(200), Duration.ofSeconds(2)));
+    assertThat(report.advice().reason()).contains("from a to b is 130 ms");
+  }
+
+  @Test
+  void shouldTakeTheLargerDemandOfPathsAndDisks() {
+    ElectionTiming disk = new ElectionTiming(Duration.ofMillis(150), Duration.ofSeconds(5));
+    assertThat(report(preflight(), slow(130 * MILLI), new DiskNeed("d.json", disk)).advice())
+        .satisfies(
+            advice -> {
+              assertThat(advice.timing())
+                  .isEqualTo(new ElectionTiming(Duration.ofMillis(200), Duration.ofSeconds(5)));
+              assertThat(advice.reason()).isEqualTo("the disk of d.json needs them");
+            });
+    assertThat(report(preflight(), Traces.path(), new DiskNeed("d.json", null)).advice().timing())
+        .isNull();
+    assertThat(report(preflight(), Traces.path()).advice().changes()).isFalse();
+  }
+
+  @Test
+  void shouldNotSayThatADiskNeedsTheTimesOfItsOwnRun() {
+    ElectionTiming quick = new ElectionTiming(Duration.ofMillis(50), Duration.ofMillis(500));
+    long minute = Duration.ofMinutes(1).toNanos();
+    StallHistory quiet = new StallHistory(List.of(), minute, 9000);
+    StallHistory stalling =
+        new StallHistory(List.of(new StallHistory.Spell(0, 400 * MILLI)), minute, 9000);
+
+    assertThat(DiskNeed.of("d", StallForecaster.of(quiet, TIMING, 3), quick).timing())
+        .isEqualTo(quick);
+    assertThat(DiskNeed.of("d", StallForecaster.of(stalling, TIMING, 3), quick).timing())
+        .as("twice 400 ms is more than a leader may stand still with the quick times")
+        .isEqualTo(TIMING);
+  }
+
+  @Test
+  void shouldNotAdviseWhatEtcdRefuses() {
+    PreflightReport report = report(preflight(), slow(4_000 * MILLI));
+
+    assertThat(report.advice().timing()).isNull();
+    assertThat(report.advice().reason()).contains("50 s");
+  }
+
+  @Test
+  void shouldNotCountAWaivedCheck() {
+    assertThat(report(preflight("rtt:a>b"), slow(130 * MILLI)).status()).isEqualTo(Status.PASS);
+    assertThat(report(preflight("rtt"), slow(130 * MILLI)).status()).isEqualTo(Status.PASS);
+    assertThat(report(preflight("rtt:b>a"), slow(130 * MILLI)).status()).isEqualTo(Status.FAIL);
+    assertThat(report(preflight("mtu"), slow(130 * MILLI)).status()).isEqualTo(Status.FAIL);
+  }
+
+  @Test
+  void shouldRefuseAWaiverOfNothing() {
+    assertThatThrownBy(() -> IgnoredCheck.of("mut", MEMBERS))
+        .hasMessage(
+            "'mut' is no check; there are names, ports, mtu, loss, burst, rtt, stream, bandwidth,"
+                + " clock, integrity, host");
+    assertThatThrownBy(() -> IgnoredCheck.of("mtu:a", MEMBERS))
+        .hasMessageContaining("names no pair");
+    assertThatThrownBy(() -> IgnoredCheck.of("mtu:>a", MEMBERS))
+        .hasMessageContaining("names no pair");
+  }
+
+  @Test
+  void shouldRefuseAWaiverOfAPairThatDoesNotExist() {
+    assertThatThrownBy(() -> IgnoredCheck.of("mtu:A>b", MEMBERS))
+        .hasMessage("'A' is no member; there are a, b");
+  }
+
+  @Test
+  void shouldNotHideAPathThatWasNotMeasuredBehindAWarning() {
+    Preflight preflight = preflight();
+    Traces.Builder narrow = Traces.path();
+    narrow.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
+    Traces.Builder failed = Traces.path();
+    failed.failure = "its listener is busy";
+
+    assertThat(report(preflight, narrow).status()).isEqualTo(Status.WARN);
+    List<PairReport> pairs = new ArrayList<>(preflight.judge("a", "b", List.of(narrow.record())));
+    pairs.addAll(preflight.judge("b", "a", List.of(failed.record())));
+    assertThat(preflight.report("1", Instant.EPOCH, MEMBERS, pairs, 2, List.of()).status())
+        .isEqualTo(Status.INCONCLUSIVE);
+  }
+
+  @Test
+  void shouldJudgeTheFirstAddressOnly() {
+    Preflight preflight = preflight();
+    List<PairReport> pairs = new ArrayList<>();
+    for (String from : MEMBERS) {
+      pairs.addAll(
+          preflight.judge(
+              from,
+              from.equals("a") ? "b" : "a",
+              List.of(Traces.path().record(), slow(130 * MILLI).record())));
+    }
+
+    assertThat(pairs.getLast().status()).isEqualTo(Status.FAIL);
+    assertThat(preflight.report("1", Instant.EPOCH, MEMBERS, pairs, 2, List.of()).status())
+        .isEqualTo(Status.PASS);
+  }
+
+  @Test
+  void shouldNotPassWhatWasStopped() {
+    Preflight preflight = preflight();
+    PreflightReport half =
+        preflight.report(
+            "1",
+            Instant.EPOCH,
+            List.of("a", "b"),
+            preflight.judge("a", "b", List.of(Traces.path().record())),
+            2,
+            List.of());
+
+    assertThat(half.complete()).isFalse();
+    assertThat(half.status()).isEqualTo(Status.INCONCLUSIVE);
+  }
+
+  @Test
+  void shouldCompareTwoAddressesDatagramByDatagram() {
+    Traces.Builder overlay = slow(130_000);
+    List<PairReport> pairs =
+        preflight().judge("a", "b", List.of(Traces.path().record(), overlay.record()));
+
+    assertThat(pairs.getFirst().overFirst()).isNull();
+    assertThat(pairs.getLast().overFirst())
+        .isEqualTo(new PairedDifference(3000, 30_000, 30_000, 30_000));
+  }
+
+  @Test
+  void shouldNotCompareWhatWasHardlyAnswered() {
+    assertThat(PairedDifference.of(Traces.whole(5), Traces.whole(5))).isNull();
+    assertThat(
+            PairedDifference.of(Traces.whole(3000), Traces.udp(3000, k -> k % 2 == 0, k -> false)))
+        .isEqualTo(new PairedDifference(1500, 0, 0, 0));
+  }
+}

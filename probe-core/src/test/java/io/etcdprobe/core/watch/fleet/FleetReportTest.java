@@ -1,0 +1,91 @@
+package io.etcdprobe.core.watch.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FleetReportTest {
+
+  private static final Instant NOW = Instant.EPOCH;
+
+  private static ClusterState cluster(String name, String id, WatchStatus status, double risk) {
+    MemberReport member =
+        new MemberReport(
+            "m1",
+            "1",
+            "http://m1:1",
+            "leader",
+            true,
+            "3.5.30",
+            risk,
+            2,
+            0,
+            0,
+            Map.of(),
+            Map.of(),
+            null,
+            null);
+    return new ClusterState(
+        name,
+        Map.of(),
+        new WatchReport(
+            NOW,
+            status,
+            new WatchReport.Cluster(id, 2, "m1", 1, 0, 1, 0),
+            List.of(member),
+            List.of(),
+            List.of(),
+            null,
+            null),
+        "");
+  }
+
+  @Test
+  void shouldPutInFrontWhatNeedsSomebodyFirst() {
+    FleetReport report =
+        FleetReport.of(
+            NOW,
+            List.of(
+                cluster("quiet", "1", WatchStatus.OK, 0),
+                new ClusterState("new", Map.of(), null, ""),
+                cluster("risky", "2", WatchStatus.OK, 0.5),
+                cluster("warned", "3", WatchStatus.WARNING, 0),
+                cluster("b", "4", WatchStatus.CRITICAL, 1),
+                cluster("a", "5", WatchStatus.CRITICAL, 1),
+                cluster("worse", "6", WatchStatus.CRITICAL, 2)));
+
+    assertThat(report.clusters())
+        .extracting(ClusterState::name)
+        .containsExactly("worse", "a", "b", "warned", "new", "risky", "quiet");
+    assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(report.count(WatchStatus.UNKNOWN)).isEqualTo(1);
+    assertThat(report.members()).isEqualTo(6);
+  }
+
+  @Test
+  void shouldTellThatTwoNamesMeanOneCluster() {
+    FleetReport report =
+        FleetReport.of(
+            NOW,
+            List.of(
+                cluster("a", "1", WatchStatus.OK, 0),
+                cluster("b", "2", WatchStatus.OK, 0),
+                cluster("c", "1", WatchStatus.OK, 0)));
+
+    assertThat(report.cluster("a").orElseThrow().trouble()).contains("same identifier as c");
+    assertThat(report.cluster("c").orElseThrow().trouble()).contains("same identifier as a");
+    assertThat(report.cluster("b").orElseThrow().trouble()).isEmpty();
+    assertThat(report.clusters().getLast().name()).isEqualTo("b");
+  }
+
+  @Test
+  void shouldNotCallNothingHealthy() {
+    assertThat(FleetReport.of(NOW, List.of()).status()).isEqualTo(WatchStatus.UNKNOWN);
+  }
+}

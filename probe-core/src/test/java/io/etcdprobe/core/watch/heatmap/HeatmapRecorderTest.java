@@ -1,0 +1,284 @@
+package io.etcdprobe.core.watch.heatmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HeatmapRecorderTest {
+
+  private static final Instant NOON = Instant.parse("2026-12-21T12:00:00Z");
+  private static final long MILLI = 1_000_000;
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final HeatmapRecorder recorder = recorder("/var/lib/etcd");
+
+  private static HeatmapRecorder recorder(String directory) {
+    return new HeatmapRecorder(directory, HeatmapRecorder.FINE);
+  }
+
+  /** An fdatasync every minute, from one time until before another. */
+  private static void fill(HeatmapRecorder recorder, Instant from, Instant to, long nanos) {
+    for (Instant at = from; at.isBefore(to); at = at.plusSeconds(60)) {
+      recorder.add(at.toEpochMilli(), nanos);
+    }
+  }
+
+  private static Heatmap shown(HeatmapRecorder recorder, Instant now) {
+    return recorder.snapshot(now, "m1", ElectionTiming.DEFAULT);
+  }
+
+  private static List<Instant> starts(Heatmap map) {
+    return map.columns().stream().map(Column::start).toList();
+  }
+
+  @Test
+  void shouldCountEachFdatasyncInTheRowOfItsLatency() {
+    recorder.add(NOON.toEpochMilli(), 1 * MILLI);
+    recorder.add(NOON.toEpochMilli(), 1 * MILLI + 1);
+    recorder.add(NOON.toEpochMilli(), 20_000);
+    recorder.add(NOON.toEpochMilli(), 9_000 * MILLI);
+
+    assertThat(shown(recorder, NOON.plusSeconds(60)).columns())
+        .containsExactly(
+            new Column(
+                NOON,
+                9_000 * MILLI,
+                List.of(
+                    1L, 0L, 0L, 0L, 0L, 1L, 1L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L,
+                    1L)));
+  }
+
+  @Test
+  void shouldLeaveOutWhatAPauseOfThisProcessOrOfTheHostMadeLong() {
+    for (StallOrigin origin : StallOrigin.values()) {
+      recorder.add(new DiskSample(NOON, 0, 0, MILLI, 301 * MILLI, origin));
+    }
+
+    assertThat(shown(recorder, NOON).columns())
+        .singleElement()
+        .returns(1.0, Column::total)
+        .returns(300 * MILLI, Column::longestNanos);
+  }
+
+  @Test
+  void shouldKeepTheLastDay() {
+    fill(recorder, NOON.minus(Duration.ofDays(3)), NOON, MILLI);
+
+    Heatmap map = shown(recorder, NOON.minusSeconds(1));
+
+    assertThat(map.columns()).hasSize(288).allMatch(column -> column.total() == 5);
+    assertThat(map.columns().getFirst().start()).isEqualTo(NOON.minus(Duration.ofDays(1)));
+  }
+
+  @Test
+  void shouldHaveNoColumnWhereNothingWasMeasured() {
+    fill(recorder, NOON, NOON.plusSeconds(300), MILLI);
+    fill(recorder, NOON.plusSeconds(900), NOON.plusSeconds(1200), MILLI);
+
+    assertThat(starts(shown(recorder, NOON.plus(HOUR))))
+        .containsExactly(NOON, NOON.plusSeconds(900));
+  }
+
+  @Test
+  void shouldCountAnFdatasyncThatHangsInEachColumnInWhichItWasUnderWay() {
+    recorder.add(NOON.plusSeconds(240).toEpochMilli(), Duration.ofMinutes(12).toNanos());
+
+    assertThat(shown(recorder, NOON.plus(HOUR)).columns())
+        .hasSize(4)
+        .allMatch(column -> column.longestNanos() == Duration.ofMinutes(12).toNanos());
+  }
+
+  @Test
+  void shouldShowAnFdatasyncThatHasNotEndedAndRecordItOnlyAtItsEnd() {
+    fill(recorder, NOON, NOON.plusSeconds(360), MILLI);
+    Instant now = NOON.plusSeconds(1500);
+    long hangs = Duration.ofMinutes(19).toNanos();
+
+    Heatmap map = recorder.snapshot(now, "m1", ElectionTiming.DEFAULT, hangs);
+
+    assertThat(map.columns())
+        .extracting(Column::total)
+        .containsExactly(5.0, 2.0, 1.0, 1.0, 1.0, 1.0);
+    assertThat(map.columns())
+        .extracting(Column::longestNanos)
+        .containsExactly(MILLI, hangs, hangs, hangs, hangs, hangs);
+    assertThat(HeatmapSummary.of(map)).startsWith("Since 12:05 UTC, fdatasyncs took up to ");
+    assertThat(shown(recorder, now).columns())
+        .hasSize(2)
+        .allMatch(column -> column.longestNanos() == MILLI);
+    assertThat(recorder.snapshot(now, "m1", ElectionTiming.DEFAULT, 100 * MILLI))
+        .isEqualTo(shown(recorder, now));
+  }
+
+  @Test
+  void shouldDropWhatLiesAheadAfterTheClockWasSetBack() {
+    fill(recorder, NOON, NOON.plus(HOUR), MILLI);
+    Instant back = NOON.plusSeconds(1200);
+    fill(recorder, back, back.plusSeconds(300), 2 * MILLI);
+
+    Heatmap later = shown(recorder, NOON.plus(HOUR));
+
+    assertThat(starts(later)).hasSize(5).last().isEqualTo(back);
+    assertThat(later.columns()).last().returns(10.0, Column::total);
+  }
+
+  @Test
+  void shouldKeepTheDayIfTheClockIsWrongForAMoment() {
+    fill(recorder, NOON, NOON.plus(HOUR), MILLI);
+    recorder.add(NOON.plus(Duration.ofDays(400)).toEpochMilli(), MILLI);
+    recorder.add(NOON.plus(HOUR).toEpochMilli(), MILLI);
+
+    assertThat(starts(shown(recorder, NOON.plus(HOUR))).size()).isBetween(12, 13);
+  }
+
+  @Test
+  void shouldGoOnAfterARestart() {
+    Instant stop = NOON.plusSeconds(3720);
+    fill(recorder, NOON, stop, MILLI);
+    recorder.mark(List.of(finding("m1", NOON)), NOON.plus(HOUR));
+    HeatmapRecorder next = recorder("/var/lib/etcd");
+    fill(next, stop, NOON.plusSeconds(3900), 300 * MILLI);
+
+    next.restore(shown(recorder, stop), stop);
+
+    Heatmap map = shown(next, NOON.plusSeconds(3899));
+    assertThat(map.columns()).hasSize(13).allMatch(column -> column.total() == 5);
+    assertThat(map.columns().getLast().longestNanos()).isEqualTo(300 * MILLI);
+    assertThat(map.pastFindings()).hasSize(1);
+  }
+
+  @Test
+  void shouldTakeNothingOfAnotherDiskOfAnotherDayOrOfTheFuture() {
+    fill(recorder, NOON, NOON.plus(HOUR), MILLI);
+    Heatmap earlier = shown(recorder, NOON.plus(HOUR));
+    HeatmapRecorder other = recorder("/mnt/etcd");
+    HeatmapRecorder late = recorder("/var/lib/etcd");
+    HeatmapRecorder early = recorder("/var/lib/etcd");
+
+    other.restore(earlier, NOON.plus(HOUR));
+    late.restore(earlier, NOON.plus(Duration.ofDays(2)));
+    early.restore(earlier, NOON.minus(HOUR));
+
+    assertThat(shown(other, NOON.plus(HOUR)).columns()).isEmpty();
+    assertThat(shown(late, NOON.plus(HOUR)).columns()).isEmpty();
+    assertThat(shown(early, NOON.plus(HOUR)).columns()).isEmpty();
+  }
+
+  @Test
+  void shouldTakeTheBucketsOfEtcd() {
+    double[] bounds = {0.001, 0.002, 8.192, Double.POSITIVE_INFINITY};
+    HeatmapRecorder members = new HeatmapRecorder(null, HeatmapRecorder.COARSE);
+
+    members.add(
+        NOON.toEpochMilli(), Buckets.of(bounds, new long[] {7, 9, 9, 10}, 12), 9_500 * MILLI);
+
+    Column column = shown(members, NOON).columns().getFirst();
+    assertThat(column.counts().get(5)).isEqualTo(7);
+    assertThat(column.counts().get(6)).isEqualTo(2);
+    assertThat(column.counts().getLast()).isEqualTo(1);
+    assertThat(column.longestNanos()).isEqualTo(9_500 * MILLI);
+  }
+
+  @Test
+  void shouldMarkAFindingOnceUntilItBeginsAgainMuchLater() {
+    recorder.mark(List.of(finding("m1", NOON), finding("m2", NOON)), NOON.plus(HOUR));
+    recorder.mark(List.of(finding("m1", NOON)), NOON.plus(HOUR));
+    recorder.mark(List.of(finding("m1", NOON.plusSeconds(600))), NOON.plus(HOUR));
+    recorder.mark(List.of(finding("m1", NOON.plus(HOUR))), NOON.plus(HOUR));
+
+    assertThat(shown(recorder, NOON.plus(HOUR)).pastFindings())
+        .containsExactlyInAnyOrder(past("m1", NOON), past("m2", NOON), past("m1", NOON.plus(HOUR)));
+  }
+
+  @Test
+  void shouldDropFindingsOfAClockThatWasAhead() {
+    List<Finding> ahead = List.of(finding("m1", NOON.plus(HOUR)));
+    recorder.mark(ahead, NOON.plus(HOUR));
+    recorder.mark(ahead, NOON);
+    recorder.mark(List.of(finding("m2", NOON)), NOON);
+
+    assertThat(shown(recorder, NOON.plus(HOUR)).pastFindings()).containsExactly(past("m2", NOON));
+  }
+
+  private static PastFinding past(String member, Instant since) {
+    return new PastFinding(since, member, Cause.DISK_STALL, Severity.CRITICAL);
+  }
+
+  private static Finding finding(String member, Instant since) {
+    return new Finding(member, Cause.DISK_STALL, Severity.CRITICAL, since, "", List.of(), "");
+  }
+
+  /** What the recorder ever allocates is more than what it holds. */
+  @Test
+  void shouldTakeLessThan300KilobytesAndNothingMoreWhileItCounts() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<Finding> findings =
+        IntStream.range(0, 1000).mapToObj(i -> finding(i + "x".repeat(500), NOON)).toList();
+    shown(recorder, NOON);
+    long start = threads.getCurrentThreadAllocatedBytes();
+    HeatmapRecorder measured = recorder("/var/lib/etcd");
+    long made = threads.getCurrentThreadAllocatedBytes() - start;
+    long day = Duration.ofDays(1).toMillis();
+    countFor(measured, day);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    countFor(measured, 2 * day);
+    long counting = threads.getCurrentThreadAllocatedBytes() - before;
+    measured.mark(findings, NOON);
+
+    assertThat(counting).isLessThan(1000);
+    List<PastFinding> kept = shown(measured, NOON).pastFindings();
+    // A finding with its text, its moment and its place in the queue.
+    long marks = kept.stream().mapToLong(finding -> 200 + 2L * finding.member().length()).sum();
+    assertThat(made + marks).isBetween(20_000L, 300_000L);
+  }
+
+  private static void countFor(HeatmapRecorder recorder, long millis) {
+    for (long at = 0; at < millis; at += 10_000) {
+      recorder.add(NOON.toEpochMilli() + at, at * 100);
+    }
+  }
+
+  @Test
+  void shouldRefuseWhatNoDayHas() {
+    Column column = new Column(NOON, 1, Collections.nCopies(Heatmap.ROWS, 1L));
+    assertThatThrownBy(() -> new Column(NOON, 1, Collections.nCopies(Heatmap.ROWS, 0L)))
+        .hasMessageContaining("the fdatasyncs from 2026-12-21T12:00:00Z on");
+    assertThatThrownBy(() -> new Column(NOON, 1, List.of(1L))).isNotNull();
+    assertThatThrownBy(() -> new Column(NOON, 1, Collections.nCopies(Heatmap.ROWS, -1L)))
+        .isNotNull();
+    assertThatThrownBy(() -> map(NOON, List.of(column, column)))
+        .hasMessage("a column begins at 2026-12-21T12:00:00Z");
+    assertThatThrownBy(() -> map(NOON.minusSeconds(1), List.of(column))).isNotNull();
+    assertThatThrownBy(() -> map(Instant.MAX, List.of(column))).isNotNull();
+    assertThat(map(NOON, List.of(column)).columns()).hasSize(1);
+  }
+
+  private static Heatmap map(Instant time, List<Column> columns) {
+    return new Heatmap(
+        time,
+        "m1",
+        null,
+        ElectionTiming.DEFAULT,
+        HeatmapRecorder.FINE,
+        Heatmap.BOUNDS,
+        new ArrayList<>(columns),
+        List.of());
+  }
+}

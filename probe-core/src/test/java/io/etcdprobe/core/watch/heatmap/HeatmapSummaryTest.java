@@ -1,0 +1,136 @@
+package io.etcdprobe.core.watch.heatmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.member.Buckets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class HeatmapSummaryTest {
+
+  private static final long MILLI = 1_000_000;
+
+  /** How long each fdatasync took, by its start in milliseconds. */
+  private final NavigableMap<Long, Long> fdatasyncs = new TreeMap<>();
+
+  /** Fdatasyncs of 2 ms each minute, between two times of the day. */
+  private void quick(String from, String to) {
+    repeated(from, to, Duration.ofMinutes(1), 2 * MILLI);
+  }
+
+  private void repeated(String from, String to, Duration distance, long nanos) {
+    for (Instant at = at(from); at.isBefore(at(to)); at = at.plus(distance)) {
+      fdatasyncs.put(at.toEpochMilli(), nanos);
+    }
+  }
+
+  private static Instant at(String time) {
+    return Instant.parse("2026-12-21T" + time + ":00Z");
+  }
+
+  private String at0900() {
+    HeatmapRecorder recorder = new HeatmapRecorder("/d", HeatmapRecorder.FINE);
+    fdatasyncs.forEach(recorder::add);
+    return at0900(recorder);
+  }
+
+  private static String at0900(HeatmapRecorder recorder) {
+    return HeatmapSummary.of(recorder.snapshot(at("09:00"), "m1", ElectionTiming.DEFAULT));
+  }
+
+  @Test
+  void shouldSayThatThereIsNothingYet() {
+    assertThat(at0900()).isEqualTo("No fdatasync has been measured yet.");
+  }
+
+  @Test
+  void shouldGiveTheLongestOfAQuietDay() {
+    quick("00:00", "09:00");
+    fdatasyncs.put(at("03:12").toEpochMilli(), 40 * MILLI);
+
+    assertThat(at0900())
+        .isEqualTo(
+            "No fdatasync took longer than the heartbeat interval of 100 ms. The longest took 40"
+                + " ms, around 03:10 UTC.");
+  }
+
+  @Test
+  void shouldSaySinceWhenAndHowOften() {
+    quick("00:00", "09:00");
+    repeated("02:00", "09:00", Duration.ofMinutes(5), 1_400 * MILLI);
+
+    assertThat(at0900())
+        .isEqualTo(
+            "Since 02:00 UTC, fdatasyncs took up to 1.4 s, in each of 84 measured intervals of 5"
+                + " min.");
+  }
+
+  @Test
+  void shouldGiveThePeriod() {
+    quick("00:00", "09:00");
+    repeated("01:30", "09:00", Duration.ofHours(1), 450 * MILLI);
+
+    assertThat(at0900())
+        .isEqualTo("Since 01:30 UTC, fdatasyncs took up to 450 ms, about every 60 min.");
+  }
+
+  @Test
+  void shouldGiveTheWorstOfWhatIsOver() {
+    quick("00:00", "09:00");
+    repeated("01:00", "01:20", Duration.ofMinutes(5), 900 * MILLI);
+    fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
+
+    assertThat(at0900())
+        .isEqualTo(
+            "From 01:00 to 01:20 UTC, fdatasyncs took up to 900 ms, in each of 4 measured intervals"
+                + " of 5 min.");
+  }
+
+  @Test
+  void shouldNotSayThatSomethingBeganWhenOnlyTheMeasurementDid() {
+    quick("08:30", "09:00");
+    repeated("08:30", "09:00", Duration.ofMinutes(10), 300 * MILLI);
+
+    assertThat(at0900())
+        .isEqualTo(
+            "At least since 08:30 UTC, fdatasyncs took up to 300 ms, in 3 of 6 measured"
+                + " intervals of 5 min.");
+  }
+
+  @Test
+  void shouldGiveTheTimeOfASingleOne() {
+    quick("00:00", "09:00");
+    fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
+
+    assertThat(at0900()).isEqualTo("Around 05:00 UTC, an fdatasync took 300 ms.");
+  }
+
+  /** The bucket up to 128 ms has shorter and longer ones than the heartbeat interval. */
+  @Test
+  void shouldNotSayMoreThanTheBucketsOfEtcdHave() {
+    double[] bounds = {0.064, 0.128, 0.256, Double.POSITIVE_INFINITY};
+    HeatmapRecorder members = new HeatmapRecorder(null, HeatmapRecorder.FINE);
+
+    members.add(
+        at("02:12").toEpochMilli(), Buckets.of(bounds, new long[] {9, 9, 9, 9}, 0.2), 40 * MILLI);
+    assertThat(at0900(members))
+        .isEqualTo(
+            "No fdatasync took longer than the heartbeat interval of 100 ms. The longest took about"
+                + " 40 ms, around 02:10 UTC.");
+
+    members.add(
+        at("03:12").toEpochMilli(), Buckets.of(bounds, new long[] {8, 9, 9, 9}, 0.2), 128 * MILLI);
+    assertThat(at0900(members))
+        .isEqualTo(
+            "No fdatasync certainly took longer than the heartbeat interval of 100 ms. The longest"
+                + " took about 128 ms, around 03:10 UTC.");
+
+    members.add(
+        at("05:01").toEpochMilli(), Buckets.of(bounds, new long[] {8, 8, 9, 9}, 0.2), 140 * MILLI);
+    assertThat(at0900(members)).isEqualTo("Around 05:00 UTC, an fdatasync took about 140 ms.");
+  }
+}

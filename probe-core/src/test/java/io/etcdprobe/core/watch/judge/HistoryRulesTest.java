@@ -1,0 +1,75 @@
+package io.etcdprobe.core.watch.judge;
+
+import static io.etcdprobe.core.watch.judge.Samples.follower;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules about the members' revisions: data that differs, and a history without compaction. */
+class HistoryRulesTest {
+
+  private static List<String> found(Samples... members) {
+    return Samples.judge(Samples.cluster(members)).stream()
+        .map(each -> each.severity().key() + " " + each.member() + " " + each.cause().key())
+        .toList();
+  }
+
+  @Test
+  void namesTheMemberWhoseRevisionDiffersFromTheMajority() {
+    for (long other : new long[] {42, 44}) {
+      assertThat(
+              found(
+                  leader().revision(43).healthy(4),
+                  follower("m2").revision(43).healthy(4),
+                  follower("m3").revision(other).healthy(4)))
+          .containsExactly("critical m3 data-diverged");
+    }
+  }
+
+  @Test
+  void namesNoMemberWithoutAMajority() {
+    assertThat(found(leader().revision(43).healthy(4), follower("m2").revision(2).healthy(4)))
+        .containsExactly("critical cluster data-diverged");
+  }
+
+  @Test
+  void findsNoDifferenceWhileClientsWriteOrAfterARestoreOfAllMembers() {
+    Samples first = leader();
+    Samples second = follower("m2");
+    for (int revision : new int[] {10, 20, 30, 40, 5, 6, 7}) {
+      // Reads at the same time may return different revisions.
+      first.revision(revision + 1).healthy(1);
+      second.revision(revision).healthy(1);
+      assertThat(found(first, second)).as("at revision %d", revision).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-1, 1100, 1101, 1.9e7, info cluster not-compacted",
+    "-1, 1100, 1100, 1.9e7, ''",
+    "-1, 1000, 1099, 1.9e7, ''",
+    "500, 9000, 9001, 1.9e7, ''",
+    "-1, 9000, 9001, 1.1e9, warning cluster not-compacted"
+  })
+  void reportsAGrowingHistoryThatWasNeverCompacted(
+      double compacted, double before, double after, double inUse, String expected) {
+    Samples member =
+        leader()
+            .value(EtcdMetric.COMPACT_REVISION, compacted)
+            .value(EtcdMetric.KEYS, 100)
+            .value(EtcdMetric.DB_SIZE, inUse)
+            .value(EtcdMetric.DB_IN_USE, inUse)
+            .value(EtcdMetric.REVISION, before)
+            .healthy(2)
+            .value(EtcdMetric.REVISION, after)
+            .healthy(2);
+
+    assertThat(String.join("; ", found(member))).isEqualTo(expected);
+  }
+}

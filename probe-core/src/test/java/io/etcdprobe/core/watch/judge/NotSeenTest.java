@@ -1,0 +1,223 @@
+package io.etcdprobe.core.watch.judge;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Inspection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What nobody tells the watch is no evidence: neither the timing of members nor their disks. */
+class NotSeenTest {
+
+  private static final ElectionTiming OF_K3S =
+      new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
+
+  private static ClusterWindow assumed(Samples... members) {
+    return Samples.assuming(Samples.cluster(members));
+  }
+
+  private static Suspicion only(Cause cause, ClusterWindow cluster) {
+    List<Suspicion> found =
+        Samples.judge(cluster).stream().filter(each -> each.cause() == cause).toList();
+    assertThat(found).hasSize(1);
+    return found.getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.2, WARNING", "4.4, WARNING", "5.2, CRITICAL"})
+  void shouldCallAStallCriticalOnlyIfItIsWithAnyUsualTiming(double seconds, Severity severity) {
+    Samples leader = Samples.leader().healthy(30).fsync(seconds).healthy(5);
+
+    Suspicion stall =
+        only(
+            Cause.DISK_STALL,
+            assumed(
+                leader, Samples.follower("m2").healthy(35), Samples.follower("m3").healthy(35)));
+
+    assertThat(stall.severity()).isEqualTo(severity);
+    assertThat(stall.text()).contains("H = 100 ms and E = 1 s assumed");
+  }
+
+  @Test
+  void shouldCallASlowDiskCriticalOnlyIfItIsWithAnyUsualTiming() {
+    for (double seconds : new double[] {0.2, 0.6}) {
+      Samples leader = Samples.leader().healthy(30);
+      for (int i = 0; i < 12; i++) {
+        leader.fsync(seconds).fsync(seconds).second(2 * MS, 2 * MS, 3 * MS, MS);
+      }
+
+      Suspicion slow =
+          only(
+              Cause.DISK_SLOW,
+              assumed(
+                  leader, Samples.follower("m2").healthy(42), Samples.follower("m3").healthy(42)));
+
+      assertThat(slow.severity()).isEqualTo(seconds < 0.5 ? Severity.WARNING : Severity.CRITICAL);
+    }
+  }
+
+  /** etcd wants the same timing for all members, and one of them is on this machine. */
+  @Test
+  void shouldTakeTheTimingOfTheMembersThatTellIt() {
+    Samples leader = Samples.leader().healthy(30).fsync(1.2).healthy(5);
+    Samples told = Samples.follower("m2").timing(OF_K3S).healthy(35);
+
+    Suspicion stall =
+        only(Cause.DISK_STALL, assumed(leader, told, Samples.follower("m3").healthy(35)));
+
+    assertThat(stall.severity()).isEqualTo(Severity.INFO);
+    assertThat(stall.text()).contains("beyond 2H = 1 s").doesNotContain("assumed");
+  }
+
+  @Test
+  void shouldAssumeTheTimingIfMembersDisagree() {
+    ClusterWindow cluster =
+        assumed(
+            Samples.leader().healthy(5),
+            Samples.follower("m2").timing(OF_K3S).healthy(5),
+            Samples.follower("m3").timing(ElectionTiming.DEFAULT).healthy(5));
+
+    assertThat(cluster.knownTiming(cluster.members().getFirst())).isEqualTo(MemberTiming.ASSUMED);
+  }
+
+  /** Now and then a request takes a second, as if a packet was lost or a disk stood still. */
+  private static Samples late(Samples member) {
+    member.healthy(10);
+    for (int i = 0; i < 20; i++) {
+      long takes = i % 4 == 0 ? 900 * MS : 3 * MS;
+      member.fsync(0.0008).second(2 * MS, takes, takes, MS);
+    }
+    return member;
+  }
+
+  @Test
+  void shouldNotBlameTheNetworkWhileTheDisksAreNotSeen() {
+    List<Suspicion> seen =
+        Samples.judge(
+            Samples.cluster(
+                late(Samples.leader()),
+                late(Samples.follower("m2")),
+                late(Samples.follower("m3"))));
+    List<Suspicion> unseen =
+        Samples.judge(
+            Samples.cluster(
+                late(Samples.leader()).withoutMetrics("gRPC alone"),
+                late(Samples.follower("m2")).withoutMetrics("gRPC alone"),
+                late(Samples.follower("m3")).withoutMetrics("gRPC alone")));
+
+    assertThat(seen).extracting(Suspicion::cause).containsExactly(Cause.NETWORK_LOSS);
+    assertThat(unseen).extracting(Suspicion::cause).containsExactly(Cause.SLOW_REQUESTS);
+    assertThat(unseen.getFirst().text())
+        .contains("up to 900 ms", "the disks of m1, m2, m3 are not seen")
+        .doesNotContain("lost");
+  }
+
+  /** As on RKE2 from one of its nodes: metrics of the others are not served to us. */
+  @Test
+  void shouldNotBlameTheNetworkWhileTheLeadersDiskIsNotSeen() {
+    List<Suspicion> found =
+        Samples.judge(
+            Samples.cluster(
+                late(Samples.leader()).withoutMetrics("gRPC alone"),
+                late(Samples.follower("m2")),
+                late(Samples.follower("m3"))));
+
+    assertThat(found).extracting(Suspicion::cause).containsExactly(Cause.SLOW_REQUESTS);
+    assertThat(found.getFirst().text()).contains("the disks of m1 are not seen");
+  }
+
+  /** The highest of forty is no p99. Since its process started there were more. */
+  @Test
+  void shouldTakeNoP99OfFewFdatasyncs() {
+    Samples idle = Samples.leader();
+    Samples older = Samples.follower("m2");
+    for (int i = 0; i < 200; i++) {
+      older.fsync(0.003);
+    }
+    ClusterWindow cluster = Samples.cluster(idle.healthy(5), older.healthy(5));
+
+    assertThat(report(cluster).members())
+        .extracting(MemberReport::name, member -> member.latency().get(MemberReport.DISK))
+        .containsExactly(tuple("m1", null), tuple("m2", 4 * MS));
+  }
+
+  @Test
+  void shouldReportWhoseDiskIsNotSeen() {
+    ClusterWindow cluster =
+        Samples.cluster(
+            Samples.leader().healthy(5).withoutMetrics("gRPC alone"),
+            Samples.follower("m2").healthy(5),
+            Samples.follower("m3").healthy(5));
+
+    WatchReport report = report(cluster);
+
+    assertThat(report.members().stream().filter(MemberReport::diskUnseen))
+        .extracting(MemberReport::name, member -> member.troubles().get(MemberReport.DISK))
+        .containsExactly(tuple("m1", "gRPC alone"));
+    assertThat(report.members())
+        .extracting(MemberReport::name, MemberReport::risk)
+        .containsExactly(tuple("m1", Double.NaN), tuple("m2", 0.0), tuple("m3", 0.0));
+  }
+
+  private static WatchReport report(ClusterWindow cluster) {
+    return ClusterReport.of(
+        cluster,
+        List.of(),
+        List.of(),
+        List.of(),
+        5,
+        0,
+        AvailabilityFacts.of(cluster, null, List.of(), Inspection.NONE));
+  }
+
+  @Test
+  void isUnknownWhileTestRequestsTimeOutWithoutAFinding() {
+    WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
+
+    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report.whyUnknown()).isEqualTo("test writes through m1 fail (no answer in time)");
+  }
+
+  @Test
+  void isUnknownIfTestRequestsKeepFailingBesideAnUnrelatedNotice() {
+    ClusterWindow cluster = Samples.cluster(Samples.leader().hanging(2).healthy(1).hanging(1));
+    List<Finding> notice =
+        List.of(
+            new Finding(
+                "m1", Cause.VERSION_DEFECT, Severity.INFO, Instant.EPOCH, "", List.of(), ""));
+
+    WatchReport report =
+        ClusterReport.of(
+            cluster,
+            List.of(),
+            List.of(),
+            notice,
+            5,
+            0,
+            AvailabilityFacts.of(cluster, null, notice, Inspection.NONE));
+
+    assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
+  }
+
+  @Test
+  void staysOkAfterASingleTimeout() {
+    assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1))).status())
+        .isEqualTo(WatchStatus.OK);
+  }
+}

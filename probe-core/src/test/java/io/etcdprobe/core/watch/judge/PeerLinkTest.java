@@ -1,0 +1,119 @@
+package io.etcdprobe.core.watch.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.LinkHeartbeats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
+
+/** Link heartbeats as etcd counts them, and what follows for the links between followers. */
+class PeerLinkTest {
+
+  private static final double PERIOD = 5.0 / 3;
+
+  /** Returns a follower that hears its peers, the last of them only until a given second. */
+  private static Samples follower(
+      String name, int seconds, int cutAt, double period, double... phases) {
+    Samples member = Samples.follower(name);
+    for (int second = 1; second <= seconds; second++) {
+      double received = 0;
+      for (int peer = 0; peer < phases.length; peer++) {
+        int until = peer == phases.length - 1 ? Math.min(second, cutAt) : second;
+        received += 60 * Math.floor(until / period + phases[peer]);
+      }
+      member
+          .byLabel(EtcdMetric.PEER_RECEIVED_BYTES, Map.of("0", received))
+          .byLabel(
+              EtcdMetric.PEER_SENT_BYTES,
+              Map.of("leader", 1000.0 * second, "other", 60 * Math.floor(second / period)))
+          .healthy(1);
+    }
+    return member;
+  }
+
+  private static List<String> found(Samples... followers) {
+    List<Samples> all = new ArrayList<>(List.of(followers));
+    all.add(Samples.leader().healthy(followers[0].seconds()));
+    return Samples.judge(Samples.cluster(all.toArray(Samples[]::new))).stream()
+        .filter(suspicion -> suspicion.cause() == Cause.PEER_LINK_DOWN)
+        .map(Suspicion::text)
+        .toList();
+  }
+
+  @Property(tries = 500)
+  void boundsTheNumberOfLiveLinksWhateverTheirPhases(
+      @ForAll @IntRange(min = 2, max = 6) int peers,
+      @ForAll @IntRange(min = 2, max = 30) int seconds,
+      @ForAll boolean cut,
+      @ForAll long seed) {
+    double[] phases = new Random(seed).doubles(peers).toArray();
+    int live = cut ? peers - 1 : peers;
+
+    LinkHeartbeats heard =
+        Objects.requireNonNull(
+            LinkHeartbeats.of(
+                follower("m2", seconds, cut ? 0 : 99, PERIOD, phases).window(), peers));
+
+    assertThat(live).isBetween(heard.atLeast(), heard.atMost());
+    if (seconds >= 2 * peers + 1) {
+      assertThat(heard.atLeast()).isEqualTo(live);
+    }
+    if (cut && seconds >= 25) {
+      assertThat(heard.atMost()).isEqualTo(live);
+    }
+  }
+
+  @Test
+  void reportsASilentCutWithinTenSeconds() {
+    assertThat(
+            found(
+                follower("m2", 30, 20, PERIOD, 0.1, 0.6), follower("m3", 30, 20, PERIOD, 0.9, 0.3)))
+        .containsExactly(
+            "m2 and m3 cannot reach each other, so an election may fail if the leader m1 stops");
+  }
+
+  @Test
+  void reportsARejectedConnectionFromTheGauge() {
+    Map<String, Double> leaderOnly = Map.of("leader", 1.0);
+
+    assertThat(
+            found(
+                Samples.follower("m2").byLabel(EtcdMetric.ACTIVE_PEERS, leaderOnly).healthy(5),
+                Samples.follower("m3").byLabel(EtcdMetric.ACTIVE_PEERS, leaderOnly).healthy(5)))
+        .hasSize(1);
+  }
+
+  @Test
+  void reportsNothingForHealthyLinksOrRarerHeartbeats() {
+    for (double period : new double[] {PERIOD, 2 * PERIOD, 6 * PERIOD}) {
+      assertThat(
+              found(
+                  follower("m2", 30, 99, period, 0.1, 0.6),
+                  follower("m3", 30, 99, period, 0.9, 0.3)))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void doesNotBlameTheLinkToAMemberThatIsDownOrIsolated() {
+    Samples down = Samples.follower("m3").healthy(15).silent(ReadError.Kind.TIMEOUT, 15);
+    Samples isolated =
+        Samples.follower("m3").healthy(15).state("StatePreCandidate", "0").healthy(15);
+    Samples back = Samples.follower("m3").healthy(15).silent(ReadError.Kind.REFUSED, 14).healthy(1);
+
+    for (Samples third : List.of(down, isolated, back)) {
+      assertThat(found(follower("m2", 30, 15, PERIOD, 0.1, 0.6), third)).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.etcdprobe.core.watch.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What of a report concerns one member. */
+class WatchReportTest {
+
+  @Test
+  void shouldNotBlameAMemberForWhatIsWrongElsewhere() {
+    WatchReport report =
+        report(
+            WatchStatus.CRITICAL,
+            finding("m2", Severity.CRITICAL),
+            finding(Finding.CLUSTER, Severity.WARNING));
+
+    assertThat(report.of("m1").status()).isEqualTo(WatchStatus.OK);
+    assertThat(report.of("m1").findings()).isEmpty();
+    assertThat(report.of("m2").status()).isEqualTo(WatchStatus.CRITICAL);
+    assertThat(report.of("m2").members()).extracting(MemberReport::name).containsExactly("m2");
+  }
+
+  @Test
+  void shouldNotCallAMemberWellThatIsNotSeen() {
+    assertThat(report(WatchStatus.OK).of("m3").status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report(WatchStatus.OK).of("").status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report(WatchStatus.UNKNOWN).of("m1").status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(report(WatchStatus.WARNING, finding("m3", Severity.WARNING)).of("m3").status())
+        .isEqualTo(WatchStatus.WARNING);
+  }
+
+  @Test
+  void shouldMeanTheOnlyMemberWhereTheSidecarDoesNotKnowItsName() {
+    WatchReport three = report(WatchStatus.OK);
+
+    assertThat(new SidecarVerdict("m2", three).local()).isEqualTo(three.of("m2"));
+    assertThat(new SidecarVerdict("", three).local().status()).isEqualTo(WatchStatus.UNKNOWN);
+    assertThat(new SidecarVerdict("", three.of("m2")).local().members())
+        .extracting(MemberReport::name)
+        .containsExactly("m2");
+  }
+
+  /** Of three members, the last one does not answer. */
+  private static WatchReport report(WatchStatus status, Finding... findings) {
+    return new WatchReport(
+        Instant.EPOCH,
+        status,
+        new WatchReport.Cluster("c", 7, "m1", 3, 0, 2, 0),
+        List.of(member("m1", true), member("m2", true), member("m3", false)),
+        List.of(),
+        List.of(findings),
+        null,
+        null);
+  }
+
+  private static MemberReport member(String name, boolean reachable) {
+    return new MemberReport(
+        name, "", "http://" + name, "", reachable, "", 0, 7, 0, 0, Map.of(), Map.of(), null, null);
+  }
+
+  private static Finding finding(String member, Severity severity) {
+    return new Finding(member, Cause.DISK_STALL, severity, Instant.EPOCH, "", List.of(), "");
+  }
+}
