@@ -3,7 +3,7 @@ package io.etcdprobe.export.html;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchReport.Cluster;
 import io.etcdprobe.export.text.Quantity;
-import io.etcdprobe.export.text.ReachabilityText;
+import io.etcdprobe.export.text.watch.ReachabilityText;
 
 /** The state of a cluster, at the top of its page. */
 final class Banner {

@@ -4,8 +4,8 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Blame;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.export.text.IncidentSummary;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.explain.IncidentSummary;
 import java.util.List;
 
 /** The past for monitoring systems: which member caused most of it, and how much there was. */

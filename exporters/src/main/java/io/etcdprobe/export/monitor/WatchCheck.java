@@ -5,7 +5,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.export.text.ReachabilityText;
+import io.etcdprobe.export.text.watch.ReachabilityText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

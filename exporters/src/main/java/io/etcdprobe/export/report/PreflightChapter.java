@@ -11,7 +11,7 @@ import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;
-import io.etcdprobe.export.text.PreflightText;
+import io.etcdprobe.export.text.preflight.PreflightText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

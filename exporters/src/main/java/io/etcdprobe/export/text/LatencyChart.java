@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Each given bound is a line of its own between the bins. Every bin with an operation shows at
  * least one mark.
  */
-final class LatencyChart {
+public final class LatencyChart {
 
   private static final int LABEL_COLUMNS = 10;
   private static final int FIGURE_COLUMNS = 20;
@@ -23,7 +23,7 @@ final class LatencyChart {
    *
    * @param marks bounds in nanoseconds, with their names
    */
-  static void render(LatencyProfile profile, Map<Long, String> marks, Page page) {
+  public static void render(LatencyProfile profile, Map<Long, String> marks, Page page) {
     NavigableMap<Long, Long> bins = bins(profile);
     long most = bins.values().stream().mapToLong(Long::longValue).max().orElse(1);
     int room = page.style().width() - LABEL_COLUMNS - FIGURE_COLUMNS - 2;

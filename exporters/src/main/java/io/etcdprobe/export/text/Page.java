@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * broken. Control characters in text from outside (device models, paths, names of processes) are
  * replaced.
  */
-record Page(Appendable out, Style style) {
+public record Page(Appendable out, Style style) {
 
   private static final int LABEL_COLUMNS = 15;
 
@@ -22,16 +22,16 @@ record Page(Appendable out, Style style) {
   /** Control characters old and new, changes of direction, halves of pairs, other line ends. */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-  void blank() {
+  public void blank() {
     raw("");
   }
 
-  void heading(String text) {
+  public void heading(String text) {
     raw(style.heading(style.plain(text)));
   }
 
   /** Writes a line that is known to fit, with its colours. */
-  void raw(String line) {
+  public void raw(String line) {
     try {
       out.append(line).append('\n');
     } catch (IOException failed) {
@@ -40,19 +40,19 @@ record Page(Appendable out, Style style) {
   }
 
   /** Running text from the left edge. */
-  void text(String text) {
+  public void text(String text) {
     for (String line : wrap(clean(text), style.width())) {
       raw(line);
     }
   }
 
   /** A label with text beside it. The text is wrapped in its own column. */
-  void labelled(String label, String text) {
+  public void labelled(String label, String text) {
     labelled(style.faint(label), label.length(), text, LABEL_COLUMNS);
   }
 
   /** As {@link #labelled(String, String)}, with a label that is already painted. */
-  void labelled(String painted, int labelLength, String text, int column) {
+  public void labelled(String painted, int labelLength, String text, int column) {
     int indent = column + 2;
     List<String> lines = wrap(clean(text), style.width() - indent);
     raw("  " + painted + " ".repeat(Math.max(1, column - labelLength)) + lines.getFirst());
@@ -62,7 +62,7 @@ record Page(Appendable out, Style style) {
   }
 
   /** Text beside something painted of the given width. The text is wrapped in its own column. */
-  void beside(String painted, int columns, int gap, String text) {
+  public void beside(String painted, int columns, int gap, String text) {
     int indent = columns + gap;
     List<String> lines = wrap(clean(text), style.width() - indent);
     raw(painted + " ".repeat(gap) + lines.getFirst());
@@ -72,14 +72,14 @@ record Page(Appendable out, Style style) {
   }
 
   /** Indented, faint text: a detail of the text above it. */
-  void indented(int indent, String text) {
+  public void indented(int indent, String text) {
     for (String line : wrap(clean(text), style.width() - indent)) {
       raw(" ".repeat(indent) + style.faint(line));
     }
   }
 
   /** Text after a painted beginning, wrapped from the left edge. */
-  void begun(String painted, int length, String text) {
+  public void begun(String painted, int length, String text) {
     List<String> lines = wrap("x".repeat(length) + clean(text), style.width());
     raw(painted + lines.getFirst().substring(length));
     for (String line : lines.subList(1, lines.size())) {
@@ -92,7 +92,7 @@ record Page(Appendable out, Style style) {
   }
 
   /** The text with a "?" for every control character. */
-  static String printable(String text) {
+  public static String printable(String text) {
     return UNPRINTABLE.matcher(text).replaceAll("?");
   }
 

@@ -23,19 +23,19 @@ public record Style(boolean colour, boolean unicode, int width) {
     }
   }
 
-  String heading(String text) {
+  public String heading(String text) {
     return paint("1", text);
   }
 
-  String faint(String text) {
+  public String faint(String text) {
     return paint("2", text);
   }
 
-  String status(Status status, String text) {
+  public String status(Status status, String text) {
     return status(WatchStatus.of(status), text);
   }
 
-  String status(WatchStatus status, String text) {
+  public String status(WatchStatus status, String text) {
     return paint(
         switch (status) {
           case OK -> "32";
@@ -45,7 +45,7 @@ public record Style(boolean colour, boolean unicode, int width) {
         text);
   }
 
-  String explained(Explanation.Status status, String text) {
+  public String explained(Explanation.Status status, String text) {
     return paint(
         switch (status) {
           case QUIET -> "32";
@@ -55,7 +55,7 @@ public record Style(boolean colour, boolean unicode, int width) {
         text);
   }
 
-  String severity(Severity severity, String text) {
+  public String severity(Severity severity, String text) {
     return paint(
         switch (severity) {
           case INFO -> "36";
@@ -70,7 +70,7 @@ public record Style(boolean colour, boolean unicode, int width) {
   }
 
   /** Replaces characters that the reader's character set may lack. */
-  String plain(String text) {
+  public String plain(String text) {
     return unicode
         ? text
         : text.replace('µ', 'u')

@@ -5,7 +5,7 @@ package io.etcdprobe.export.text;
  * marks above a letter take none. Where terminals differ, the larger number counts, so that a line
  * always fits.
  */
-final class TextWidth {
+public final class TextWidth {
 
   /** First and last of the blocks whose characters are two columns wide (Unicode, UAX #11). */
   private static final int[][] WIDE = {
@@ -32,7 +32,7 @@ final class TextWidth {
   private TextWidth() {}
 
   /** The width of a text without control characters, in columns. */
-  static int of(String text) {
+  public static int of(String text) {
     return text.codePoints().map(TextWidth::of).sum();
   }
 
@@ -53,17 +53,17 @@ final class TextWidth {
   }
 
   /** The text with blanks after it, up to the given columns. */
-  static String padded(String text, int columns) {
+  public static String padded(String text, int columns) {
     return text + " ".repeat(Math.max(0, columns - of(text)));
   }
 
   /** The text at the end of the given columns, with a blank before it at least. */
-  static String aligned(String text, int columns) {
+  public static String aligned(String text, int columns) {
     return " ".repeat(Math.max(1, columns - of(text))) + text;
   }
 
   /** How many chars of the text fit into the given columns; at least one character. */
-  static int fitting(String text, int columns) {
+  public static int fitting(String text, int columns) {
     int at = Character.charCount(text.codePointAt(0));
     int used = of(text.codePointAt(0));
     while (at < text.length()) {
@@ -80,7 +80,7 @@ final class TextWidth {
   /**
    * Shortens a text that is too wide by leaving out its middle, because names differ at their ends.
    */
-  static String shortened(String text, int columns) {
+  public static String shortened(String text, int columns) {
     if (of(text) <= columns) {
       return text;
     }

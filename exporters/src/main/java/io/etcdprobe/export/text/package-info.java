@@ -1,4 +1,4 @@
-/** Results as text: tables, histograms, live progress, the verdict in a sentence. */
+/** Terminal output. This package has the shared layout code, and each command has a subpackage. */
 @NullMarked
 package io.etcdprobe.export.text;
 

@@ -17,6 +17,7 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.live.loop.Canary;

@@ -12,7 +12,7 @@ import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.disk.compare.DiskComparison;
 import io.etcdprobe.core.disk.compare.IncomparableException;
 import io.etcdprobe.export.json.DocumentType;
-import io.etcdprobe.export.text.CompareText;
+import io.etcdprobe.export.text.disk.CompareText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

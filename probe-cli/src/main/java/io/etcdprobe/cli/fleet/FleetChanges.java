@@ -2,7 +2,7 @@ package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
-import io.etcdprobe.export.text.WatchLine;
+import io.etcdprobe.export.text.watch.WatchLine;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.HighPriority;

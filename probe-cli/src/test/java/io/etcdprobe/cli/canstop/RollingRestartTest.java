@@ -3,6 +3,7 @@ package io.etcdprobe.cli.canstop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.HighPriority;

@@ -7,6 +7,7 @@ import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.export.text.canstop.StopText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

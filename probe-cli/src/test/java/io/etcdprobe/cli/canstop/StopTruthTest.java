@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FullTier;

@@ -2,8 +2,10 @@ package io.etcdprobe.core.explain;
 
 import io.etcdprobe.core.common.json.Derived;
 import io.etcdprobe.core.common.json.Keyed;
-import io.etcdprobe.core.explain.source.ClientRequests;
-import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ClientRequests;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.explain;
 
 import io.etcdprobe.core.common.json.Derived;
-import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.event.TimeRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.finding.Cause;
 import java.util.List;
 

@@ -1,13 +1,10 @@
 /**
- * Looking back: what logs and metrics show of the past, and who took the control plane down.
+ * The result of {@code explain}: past incidents and their likely causes. Readers turn logs and
+ * metrics into events ({@code event}) and record what each source covers ({@code evidence}). The
+ * {@code scoring} package groups the events into incidents and ranks the causes.
  *
- * <p>Readers turn lines of logs and steps of metrics into {@link io.etcdprobe.core.explain.Event}s,
- * and a {@link io.etcdprobe.core.explain.EventStore} keeps them within bounds. {@link
- * io.etcdprobe.core.explain.IncidentJudge} finds the incidents and ranks who caused each one. The
- * judgement is pure: the same events give the same incidents.
- *
- * <p>The rules of {@code core.rule} look at seconds. A log line, or a scrape each 15 s, is another
- * kind of evidence, so it has rules of its own here; docs/decisions/0026 explains why.
+ * <p>The rules of {@code watch} need a reading every few seconds. Logs and stored metrics are
+ * coarser, so {@code explain} has its own rules (docs/decisions/0026).
  */
 @NullMarked
 package io.etcdprobe.core.explain;

@@ -6,13 +6,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The wanted families, found by the name of a sample. Immutable. */
-final class FamilyNames {
+public final class FamilyNames {
 
   private static final byte[][] PARTS = {ascii("_bucket"), ascii("_sum"), ascii("_count")};
 
   private final ByteKeyMap<String> families = new ByteKeyMap<>();
 
-  FamilyNames(Set<String> wanted) {
+  public FamilyNames(Set<String> wanted) {
     wanted.forEach(family -> families.put(ascii(family), family));
   }
 
@@ -45,7 +45,7 @@ final class FamilyNames {
   }
 
   /** The family that a sample of this name belongs to, or null. */
-  @Nullable String of(String name) {
+  public @Nullable String of(String name) {
     byte[] bytes = ascii(name);
     int part = -1;
     int partHash = 0;

@@ -8,7 +8,7 @@ import java.util.Arrays;
  * Reads the lines of a body as bytes, one at a time into one buffer, without their line ends (LF or
  * CRLF). A line that is too long is cut and its rest skipped.
  */
-final class LineReader {
+public final class LineReader {
 
   /** The longest line that etcd 3.4 and 3.5 send is 250 bytes. */
   static final int MAX_LINE_BYTES = 64 << 10;
@@ -23,12 +23,12 @@ final class LineReader {
   private boolean terminated = true;
   private boolean cut;
 
-  LineReader(InputStream in) {
+  public LineReader(InputStream in) {
     this.in = in;
   }
 
   /** Goes to the next line; false at the end of the body. */
-  boolean next() throws IOException {
+  public boolean next() throws IOException {
     length = 0;
     cut = false;
     number++;
@@ -82,28 +82,28 @@ final class LineReader {
   }
 
   /** The buffer: valid up to {@link #length} and until the next line. */
-  byte[] bytes() {
+  public byte[] bytes() {
     return line;
   }
 
-  int length() {
+  public int length() {
     return length;
   }
 
   /**
    * Whether the line is longer than {@link #MAX_LINE_BYTES}, so that only its beginning is there.
    */
-  boolean cut() {
+  public boolean cut() {
     return cut;
   }
 
   /** Number of the line, from 1. */
-  int number() {
+  public int number() {
     return number;
   }
 
   /** Whether the line had a line end. Only the last line of a body can lack it. */
-  boolean terminated() {
+  public boolean terminated() {
     return terminated;
   }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Sorts the samples of one page into its families. */
-final class PageBuilder {
+public final class PageBuilder {
 
   /** A member with four peers sends about 2,000 series, of which less than half are ever wanted. */
   static final int MAX_SERIES = 5_000;
@@ -47,7 +47,7 @@ final class PageBuilder {
     }
   }
 
-  void add(Series series, double value) throws MalformedException, SourceException {
+  public void add(Series series, double value) throws MalformedException, SourceException {
     if (series.part() == Series.Part.VALUE) {
       addValue(series, value);
     } else {
@@ -88,7 +88,7 @@ final class PageBuilder {
     }
   }
 
-  MetricsPage build() throws SourceException {
+  public MetricsPage build() throws SourceException {
     Map<String, List<Held<Double>>> plain = new HashMap<>();
     values.forEach((family, series) -> plain.put(family, List.copyOf(series.values())));
     Map<String, List<Held<HistogramReading>>> whole = new HashMap<>();

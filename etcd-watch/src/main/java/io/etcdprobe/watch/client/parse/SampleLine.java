@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Timestamp and exemplar (OpenMetrics) are skipped.
  */
-record SampleLine(String name, Map<String, String> labels, double value) {
+public record SampleLine(String name, Map<String, String> labels, double value) {
 
   /** Limits far above what etcd sends: at most three labels of a few tens of characters. */
   static final int MAX_LABELS = 32;
@@ -22,27 +22,27 @@ record SampleLine(String name, Map<String, String> labels, double value) {
   private static final String NO_NUMBER = "has no number where one should be";
 
   /** The line breaks the format. The message has the place, and reads well after "line N". */
-  static final class MalformedException extends Exception {
+  public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    MalformedException(String message) {
+    public MalformedException(String message) {
       super(message);
     }
   }
 
   /** Reads a line. */
-  static SampleLine parse(String line) throws MalformedException {
+  public static SampleLine parse(String line) throws MalformedException {
     return new Scanner(line).sample();
   }
 
   /** Reads the part after name and labels and returns its value. */
-  static double value(String rest) throws MalformedException {
+  public static double value(String rest) throws MalformedException {
     return new Scanner(rest).value();
   }
 
   /** A number as Go reads it: decimal, or NaN and the infinities in any case. */
-  static double number(String text) throws MalformedException {
+  public static double number(String text) throws MalformedException {
     if (!text.isEmpty() && text.charAt(0) >= '0' && text.charAt(0) <= '9') {
       return decimal(text);
     }

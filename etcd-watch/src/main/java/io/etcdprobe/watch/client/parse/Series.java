@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param le of a bucket, as it is written
  * @param labelText the total length of the names and values of all its labels
  */
-record Series(
+public record Series(
     String family,
     Part part,
     Map<String, String> labels,
@@ -25,14 +25,14 @@ record Series(
     int labelText) {
 
   /** The part of its family that a sample gives. */
-  enum Part {
+  public enum Part {
     VALUE,
     BUCKET,
     SUM,
     COUNT
   }
 
-  static Series of(String family, SampleLine sample) {
+  public static Series of(String family, SampleLine sample) {
     Part part = part(family, sample.name());
     Map<String, String> labels = sample.labels();
     int labelText =
@@ -46,12 +46,12 @@ record Series(
   }
 
   /** Another part of the same histogram. */
-  Series of(Part other) {
+  public Series of(Part other) {
     return new Series(family, other, labels, key, null, labelText);
   }
 
   /** Another bucket of the same histogram. */
-  Series of(String bound) {
+  public Series of(String bound) {
     return new Series(family, part, labels, key, bound, labelText);
   }
 

@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.source.LoggedError;
+import io.etcdprobe.core.explain.evidence.LoggedError;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.EventType;
-import io.etcdprobe.core.explain.source.ClientLogError;
-import io.etcdprobe.core.explain.source.LineOrder;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.evidence.ClientLogError;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;

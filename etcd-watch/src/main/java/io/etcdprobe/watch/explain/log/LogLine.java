@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
 import io.etcdprobe.core.attribution.keys.SlowRequestGroup;
-import io.etcdprobe.core.explain.Event.Origin;
-import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.event.Event.Origin;
+import io.etcdprobe.core.explain.event.EventType;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.PeerNames;
-import io.etcdprobe.core.explain.SourceSummary;
-import io.etcdprobe.core.explain.source.ClientCounter;
-import io.etcdprobe.core.explain.source.ClientLogError;
-import io.etcdprobe.core.explain.source.LoggedError;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.evidence.ClientCounter;
+import io.etcdprobe.core.explain.evidence.ClientLogError;
+import io.etcdprobe.core.explain.evidence.LoggedError;
+import io.etcdprobe.core.explain.evidence.PeerNames;
+import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.watch.explain.input.CsvExport;
 import io.etcdprobe.watch.explain.input.GluedLines;
 import io.etcdprobe.watch.explain.input.JsonExport;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.MemberCoverage;
-import io.etcdprobe.core.explain.SourceSummary;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.watch.explain.input.LogName;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.EventType;
-import io.etcdprobe.core.explain.PeerNames;
-import io.etcdprobe.core.explain.source.ClientCounter;
-import io.etcdprobe.core.explain.source.ClientRequests;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.ClientCounter;
+import io.etcdprobe.core.explain.evidence.ClientRequests;
+import io.etcdprobe.core.explain.evidence.PeerNames;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

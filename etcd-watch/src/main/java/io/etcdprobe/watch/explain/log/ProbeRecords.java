@@ -2,12 +2,12 @@ package io.etcdprobe.watch.explain.log;
 
 import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.explain.Event;
-import io.etcdprobe.core.explain.Event.Origin;
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.EventType;
-import io.etcdprobe.core.explain.SourceSummary;
-import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.Event.Origin;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.watch.client.parse.JsonTree;

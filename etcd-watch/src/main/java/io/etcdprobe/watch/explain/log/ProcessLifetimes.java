@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.event.TimeRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.EventType;
-import io.etcdprobe.core.explain.PeerNames;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.PeerNames;
 
 /** Makes events of raft's messages, which are about elections. Use from one thread. */
 final class RaftEvents {

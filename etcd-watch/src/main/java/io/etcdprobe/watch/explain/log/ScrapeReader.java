@@ -1,14 +1,14 @@
 package io.etcdprobe.watch.explain.log;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.ScrapeEvents;
-import io.etcdprobe.core.explain.SourceSummary;
-import io.etcdprobe.core.explain.source.ProcessTotals;
-import io.etcdprobe.core.explain.source.TimeRange;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.ScrapeEvents;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.watch.client.parse.MetricsDump;
-import io.etcdprobe.watch.client.parse.ScrapedTarget;
+import io.etcdprobe.watch.explain.metrics.MetricsDump;
+import io.etcdprobe.watch.explain.metrics.ScrapedTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

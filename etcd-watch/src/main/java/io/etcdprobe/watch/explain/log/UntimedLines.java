@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.source.LineOrder;
+import io.etcdprobe.core.explain.event.LineOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.explain.log;
 
-import io.etcdprobe.core.explain.Event;
-import io.etcdprobe.core.explain.EventStore;
-import io.etcdprobe.core.explain.EventType;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.explain.metrics;
 
-import io.etcdprobe.watch.client.parse.ScrapedTarget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

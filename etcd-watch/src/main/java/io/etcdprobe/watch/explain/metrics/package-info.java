@@ -1,4 +1,4 @@
-/** Reads what a Prometheus kept of etcd: over its API, or from an answer that was saved. */
+/** Reads past etcd metrics from a Prometheus server, a saved query response or a metrics dump. */
 @NullMarked
 package io.etcdprobe.watch.explain.metrics;
 

@@ -4,7 +4,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.LeaderOutage;
-import io.etcdprobe.core.explain.source.ProcessTotals;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

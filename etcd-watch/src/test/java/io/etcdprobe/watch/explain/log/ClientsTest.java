@@ -3,7 +3,7 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.source.ClientRequests;
+import io.etcdprobe.core.explain.evidence.ClientRequests;
 import org.junit.jupiter.api.Test;
 
 /** The clients of slow requests, by etcd's lines {@code request stats}. */

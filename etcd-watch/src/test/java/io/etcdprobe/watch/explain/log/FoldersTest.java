@@ -3,11 +3,11 @@ package io.etcdprobe.watch.explain.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.airlift.compress.zstd.ZstdOutputStream;
-import io.etcdprobe.core.explain.Event;
-import io.etcdprobe.core.explain.EventType;
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.MemberCoverage;
-import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.SourceFacts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;

@@ -2,10 +2,10 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Event;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.EventType;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
-import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.EventStore;
+import io.etcdprobe.core.explain.event.EventStore;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

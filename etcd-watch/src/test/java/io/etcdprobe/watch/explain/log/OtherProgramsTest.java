@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
-import io.etcdprobe.core.explain.MemberCoverage;
-import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.SourceFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

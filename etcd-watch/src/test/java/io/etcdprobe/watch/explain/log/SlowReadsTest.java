@@ -2,9 +2,9 @@ package io.etcdprobe.watch.explain.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Event;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.finding.Cause;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

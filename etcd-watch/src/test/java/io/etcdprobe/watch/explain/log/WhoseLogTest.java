@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

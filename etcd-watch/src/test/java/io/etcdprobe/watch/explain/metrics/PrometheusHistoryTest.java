@@ -5,13 +5,13 @@ import static io.etcdprobe.watch.explain.metrics.ScrapedCluster.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.explain.EventType;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MemberCoverage;
-import io.etcdprobe.core.explain.source.SourceFacts;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.explain.log.HistoryReader;

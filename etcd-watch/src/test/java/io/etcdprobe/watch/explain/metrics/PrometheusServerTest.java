@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.etcdprobe.watch.client.http.Keys;
-import io.etcdprobe.watch.client.parse.MetricsDump;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,0 +1,353 @@
+package io.etcdprobe.watch.explain.metrics;
+
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.watch.client.parse.FamilyNames;
+import io.etcdprobe.watch.client.parse.LineReader;
+import io.etcdprobe.watch.client.parse.SampleLine;
+import io.etcdprobe.watch.client.parse.SampleLine.MalformedException;
+import io.etcdprobe.watch.client.parse.Series;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Metrics that were saved: the OpenMetrics text of {@code promtool tsdb dump-openmetrics}, one
+ * sample a line with its time, in any order; pages of one member one after the other; or the series
+ * of a Prometheus. It keeps what the judgement needs and skips the rest. Use from one thread.
+ */
+public final class MetricsDump {
+
+  /** The time of a page that was saved without one. */
+  public static final long NO_TIME = 0;
+
+  /** Three members each 15 s for three days: 64 MB. */
+  static final int MAX_SAMPLES = 8_000_000;
+
+  static final int MAX_TARGETS = 500;
+
+  /** A member with six peers has about 300 that are wanted. */
+  static final int MAX_SERIES = 100_000;
+
+  /** Processes of a large cluster, of which a few are etcd. */
+  static final int MAX_PROCESSES = 50_000;
+
+  /** Labels that etcd itself writes. All others distinguish targets. */
+  private static final Set<String> ETCD_LABELS =
+      Set.of("le", "To", "From", "Local", "Remote", "server_id", "server_version");
+
+  /** The time of a Go process's last garbage collection, at most two minutes before now. */
+  private static final String LAST_COLLECTION = "go_memstats_last_gc_time_seconds";
+
+  /** Metrics' times are seconds in OpenMetrics and milliseconds in the older text format. */
+  private static final double MILLIS_FROM = 1e11;
+
+  /** Later than any time of a scrape, and nanoseconds still fit a long. */
+  private static final double LAST_SECOND = 7e9;
+
+  private static final long SECOND = 1_000_000_000L;
+
+  /** One series, which takes its samples. */
+  public interface Samples {
+
+    /**
+     * Takes a sample.
+     *
+     * @param nanos when it was scraped, since the epoch
+     */
+    void add(long nanos, double value);
+  }
+
+  private final FamilyNames wanted;
+  private final Map<String, ScrapedTarget> targets = new LinkedHashMap<>();
+  private final Map<String, ProcessStarts> processes = new HashMap<>();
+  private final UntimedPage untimed = new UntimedPage();
+  private byte[] lastSeries = new byte[0];
+  private @Nullable Samples lastSamples;
+  private String lastHistogram = "";
+  private @Nullable NativeSeries lastHistograms;
+  private int samples;
+  private int series;
+  private long pageNanos;
+  private String source = "";
+  private @Nullable String partial;
+
+  /**
+   * Creates a reader.
+   *
+   * @param families the metrics to keep, without the process's start, which is always kept
+   */
+  public MetricsDump(Set<String> families) {
+    Set<String> all = new HashSet<>(families);
+    all.add(EtcdMetric.PROCESS_START);
+    wanted = new FamilyNames(all);
+  }
+
+  /**
+   * Reads a dump to its end and leaves the stream open.
+   *
+   * @param name of the source, for people; pages without labels belong to a target of this name
+   * @throws SourceException with a line for the user if it is not what it should be
+   * @throws IOException if the stream fails
+   */
+  public void read(InputStream in, String name) throws SourceException, IOException {
+    source = name;
+    pageNanos = UntimedPage.UNKNOWN;
+    lastSeries = new byte[0];
+    lastHistogram = "";
+    LineReader lines = new LineReader(in);
+    while (lines.next()) {
+      try {
+        line(lines.bytes(), lines.length());
+      } catch (MalformedException malformed) {
+        if (lines.terminated() && !lines.cut()) {
+          throw new SourceException(
+              Kind.GARBAGE, "line " + lines.number() + " " + malformed.getMessage(), malformed);
+        }
+      }
+    }
+    untimed.end();
+  }
+
+  /** Whether there is a page of which not even the time can be estimated. */
+  public boolean timeless() {
+    return untimed.timeless();
+  }
+
+  /** Whether the times of pages without one were estimated. */
+  public boolean estimated() {
+    return untimed.estimated();
+  }
+
+  /** Notes that the source lacks some of what was asked for, and why. */
+  public void partial(String why) {
+    partial = why;
+  }
+
+  /** Why the source lacks some of what was asked for; null if it has all. */
+  public @Nullable String partial() {
+    return partial;
+  }
+
+  /** The members that were scraped, in the order in which they came. */
+  public List<ScrapedTarget> targets() {
+    boolean identified = targets.values().stream().anyMatch(each -> each.has(EtcdMetric.SERVER_ID));
+    return targets.values().stream().filter(each -> each.isMember(identified)).toList();
+  }
+
+  private void line(byte[] bytes, int length) throws MalformedException, SourceException {
+    if (length == 0 || bytes[0] == '#') {
+      return;
+    }
+    int space = end(bytes, length);
+    if (space + 1 < length && bytes[space + 1] == '{') {
+      histogram(new String(bytes, 0, length, StandardCharsets.UTF_8));
+      return;
+    }
+    if (space != lastSeries.length || !Arrays.equals(bytes, 0, space, lastSeries, 0, space)) {
+      if (isHeader(bytes, length)) {
+        header(new String(bytes, 0, length, StandardCharsets.ISO_8859_1));
+        return;
+      }
+      lastSeries = Arrays.copyOf(bytes, space);
+      lastSamples = samples(bytes, length);
+    }
+    if (lastSamples != null) {
+      sample(lastSamples, new String(bytes, space, length - space, StandardCharsets.US_ASCII));
+    }
+  }
+
+  /** The end of name and labels. */
+  private static int end(byte[] bytes, int length) {
+    boolean quoted = false;
+    boolean labels = false;
+    for (int at = 0; at < length; at++) {
+      switch (bytes[at]) {
+        case '\\' -> at++;
+        case '"' -> quoted = !quoted;
+        case '{', '}' -> labels = quoted ? labels : bytes[at] == '{';
+        case ' ' -> {
+          if (!quoted && !labels) {
+            return at;
+          }
+        }
+        default -> {
+          // part of a name or a label
+        }
+      }
+    }
+    return length;
+  }
+
+  /** Headers of HTTP, as {@code curl -i} writes them before a page. */
+  private static boolean isHeader(byte[] bytes, int length) {
+    int at = 0;
+    while (at < length && (bytes[at] == '-' || Character.isLetter(bytes[at]))) {
+      at++;
+    }
+    return at > 1
+        && at < length
+        && ((bytes[at] == ':' && at + 1 < length && bytes[at + 1] == ' ')
+            || (bytes[at] == '/' && bytes[0] == 'H' && bytes[1] == 'T'));
+  }
+
+  private void header(String line) {
+    if (line.regionMatches(true, 0, "date: ", 0, 6)) {
+      try {
+        pageNanos =
+            ZonedDateTime.parse(line.substring(6).strip(), DateTimeFormatter.RFC_1123_DATE_TIME)
+                    .toEpochSecond()
+                * SECOND;
+      } catch (DateTimeParseException unreadable) {
+        pageNanos = UntimedPage.UNKNOWN;
+      }
+    }
+  }
+
+  private @Nullable Samples samples(byte[] bytes, int length)
+      throws MalformedException, SourceException {
+    int nameEnd = 0;
+    while (nameEnd < length && bytes[nameEnd] != '{' && bytes[nameEnd] != ' ') {
+      nameEnd++;
+    }
+    String name = new String(bytes, 0, nameEnd, StandardCharsets.UTF_8);
+    if (name.equals(LAST_COLLECTION)) {
+      return untimed.clock();
+    }
+    if (nameEnd > 0 && wanted.of(name) == null) {
+      return null;
+    }
+    SampleLine sample = SampleLine.parse(new String(bytes, 0, length, StandardCharsets.UTF_8));
+    return series(sample.name(), sample.labels());
+  }
+
+  /**
+   * The series of this name and these labels.
+   *
+   * @param from the source, for people
+   * @return null if nobody needs it
+   * @throws SourceException with a line for the user if there are too many
+   */
+  public @Nullable Samples series(String from, String name, Map<String, String> labels)
+      throws SourceException {
+    source = from;
+    return series(name, labels);
+  }
+
+  /**
+   * Adds a sample to one of the {@link #series}.
+   *
+   * @param nanos when it was scraped, since the epoch
+   * @throws SourceException with a line for the user if there are too many
+   */
+  public void add(Samples taker, long nanos, double value) throws SourceException {
+    if (++samples > MAX_SAMPLES) {
+      throw new SourceException(
+          Kind.TOO_LARGE,
+          "has more than 8 million samples of etcd; take a shorter time or one cluster");
+    }
+    taker.add(nanos, value);
+  }
+
+  private @Nullable Samples series(String name, Map<String, String> labels) throws SourceException {
+    String family = wanted.of(name);
+    if (family == null) {
+      return null;
+    }
+    Map<String, String> etcds = new TreeMap<>();
+    Map<String, String> others = new TreeMap<>();
+    labels.forEach(
+        (label, value) -> (ETCD_LABELS.contains(label) ? etcds : others).put(label, value));
+    String key = ScrapedTarget.key(source, others);
+    if (family.equals(EtcdMetric.PROCESS_START)) {
+      return processes.size() < MAX_PROCESSES || processes.containsKey(key)
+          ? processes.computeIfAbsent(key, process -> new ProcessStarts())
+          : null;
+    }
+    ScrapedTarget target = targets.get(key);
+    if (target == null) {
+      if (targets.size() == MAX_TARGETS) {
+        throw new SourceException(
+            Kind.TOO_LARGE, "has more than " + MAX_TARGETS + " members; take those of one cluster");
+      }
+      target =
+          new ScrapedTarget(
+              source, others, processes.computeIfAbsent(key, process -> new ProcessStarts()));
+      targets.put(key, target);
+    }
+    if (++series > MAX_SERIES) {
+      throw new SourceException(
+          Kind.TOO_LARGE, "has more series of etcd than 300 members; take those of one cluster");
+    }
+    return target.column(Series.of(family, new SampleLine(name, etcds, Double.NaN)));
+  }
+
+  /** Value and time: {@code VALUE [TIME] [# EXEMPLAR]}. */
+  private void sample(Samples taker, String rest) throws MalformedException, SourceException {
+    int from = 1;
+    int space = rest.indexOf(' ', from);
+    double value = SampleLine.number(rest.substring(from, space < 0 ? rest.length() : space));
+    long nanos = pageNanos;
+    if (space > 0 && space + 1 < rest.length() && rest.charAt(space + 1) != '#') {
+      int end = rest.indexOf(' ', space + 1);
+      nanos = nanos(SampleLine.number(rest.substring(space + 1, end < 0 ? rest.length() : end)));
+    }
+    if (nanos == UntimedPage.UNKNOWN) {
+      untimed.add(taker, value);
+    } else {
+      add(taker, nanos, value);
+    }
+  }
+
+  /** {@code SERIES {count:34, sum:0.128, (0.001,0.002]:7} TIME}. */
+  private void histogram(String line) throws MalformedException, SourceException {
+    int begin = line.indexOf(" {count:");
+    int end = line.lastIndexOf('}');
+    if (begin < 0 || end < begin || end + 2 > line.length()) {
+      throw new MalformedException("has no number where one should be");
+    }
+    SampleLine sample = SampleLine.parse(line.substring(0, begin) + " 0");
+    if (!line.regionMatches(0, lastHistogram, 0, begin) || lastHistogram.length() != begin) {
+      lastHistogram = line.substring(0, begin);
+      lastHistograms = histograms(source, sample.name(), sample.labels());
+    }
+    if (lastHistograms != null) {
+      lastHistograms.add(
+          nanos(SampleLine.number(line.substring(end + 2))),
+          NativeHistogram.parse(line.substring(begin, end + 1)));
+    }
+  }
+
+  /**
+   * The series of native histograms of this name and these labels.
+   *
+   * @param from the source, for people
+   * @return null if nobody needs it
+   * @throws SourceException with a line for the user if there are too many
+   */
+  public @Nullable NativeSeries histograms(String from, String name, Map<String, String> labels)
+      throws SourceException {
+    return wanted.of(name) == null ? null : NativeSeries.of(this, from, name, labels);
+  }
+
+  private static long nanos(double time) throws MalformedException {
+    double seconds = time > MILLIS_FROM ? time / 1e3 : time;
+    if (!(seconds > 0 && seconds < LAST_SECOND)) {
+      throw new MalformedException("has a time that is none");
+    }
+    return Math.round(seconds * 1e3) * 1_000_000L;
+  }
+}

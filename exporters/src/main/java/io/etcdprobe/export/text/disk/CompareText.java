@@ -1,0 +1,143 @@
+package io.etcdprobe.export.text.disk;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.compare.ComparedRun;
+import io.etcdprobe.core.disk.compare.Comparison;
+import io.etcdprobe.core.disk.compare.Pair;
+import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.TextWidth;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A comparison of disks for people: the runs by rank, each of them against the first, and the
+ * result in one sentence as the last line.
+ */
+public final class CompareText {
+
+  private static final int RANK_COLUMNS = 6;
+  private static final int STATUS_COLUMNS = 14;
+  private static final int LONGEST_NAME = 24;
+  private static final String SEPARATORS = "/.-_ ";
+
+  private final Comparison comparison;
+  private final Page page;
+
+  private CompareText(Comparison comparison, Page page) {
+    this.comparison = comparison;
+    this.page = page;
+  }
+
+  /**
+   * Writes the comparison.
+   *
+   * @throws java.io.UncheckedIOException if {@code out} fails
+   */
+  public static void render(Comparison comparison, Style style, Appendable out) {
+    new CompareText(comparison, new Page(out, style)).render();
+  }
+
+  private void render() {
+    ranks();
+    List<ComparedRun> runs = comparison.runs();
+    List<String> names = names(RunPairTable.NAME_COLUMNS);
+    for (Pair pair : comparison.withFirst()) {
+      RunPairTable.render(
+          runs.get(pair.firstPlace()),
+          runs.get(pair.secondPlace()),
+          List.of(names.get(pair.firstPlace()), names.get(pair.secondPlace())),
+          pair.differences(),
+          page);
+      page.blank();
+    }
+    for (String note : comparison.notes()) {
+      page.labelled("note", note);
+    }
+    if (!comparison.notes().isEmpty()) {
+      page.blank();
+    }
+    page.text(comparison.summary());
+  }
+
+  /**
+   * The runs' names, none wider than the columns and each different from the others. If one is too
+   * wide, the common ending is removed first. Names that are still equal are replaced by the files'
+   * positions on the command line.
+   */
+  private List<String> names(int columns) {
+    List<String> whole =
+        comparison.runs().stream()
+            .map(run -> page.style().plain(Page.printable(run.name())))
+            .toList();
+    int ending =
+        whole.stream().allMatch(name -> TextWidth.of(name) <= columns) ? 0 : sharedEnding(whole);
+    List<String> names =
+        whole.stream()
+            .map(name -> TextWidth.shortened(name.substring(0, name.length() - ending), columns))
+            .toList();
+    return IntStream.range(0, names.size())
+        .mapToObj(
+            run ->
+                Collections.frequency(names, names.get(run)) == 1
+                    ? names.get(run)
+                    : "file " + (run + 1))
+        .toList();
+  }
+
+  /** How many chars at the end all names share, from a sign between words on; 0 if none. */
+  private static int sharedEnding(List<String> names) {
+    String first = names.getFirst();
+    for (int at = 1; at < first.length(); at++) {
+      String ending = first.substring(at);
+      if (SEPARATORS.indexOf(first.charAt(at)) >= 0
+          && names.stream()
+              .allMatch(name -> name.length() > ending.length() && name.endsWith(ending))) {
+        return ending.length();
+      }
+    }
+    return 0;
+  }
+
+  private void ranks() {
+    int longest =
+        comparison.runs().stream().mapToInt(run -> TextWidth.of(run.name())).max().orElse(0);
+    int names = Math.clamp(longest, 3, Math.min(LONGEST_NAME, page.style().width() / 4)) + 2;
+    page.heading("rank  run" + " ".repeat(names - 3) + "verdict       measured");
+    List<String> shown = names(names - 2);
+    List<ComparedRun> runs = comparison.runs();
+    List<Integer> ranked =
+        IntStream.range(0, runs.size())
+            .boxed()
+            .sorted(Comparator.comparingInt(place -> runs.get(place).rank()))
+            .toList();
+    for (int place : ranked) {
+      ComparedRun run = runs.get(place);
+      String name = shown.get(place);
+      Status status = run.status();
+      page.beside(
+          String.format("%4d  ", run.rank())
+              + name
+              + " ".repeat(names - TextWidth.of(name))
+              + page.style().status(status, status.key())
+              + " ".repeat(STATUS_COLUMNS - status.key().length()),
+          RANK_COLUMNS + names + STATUS_COLUMNS,
+          0,
+          measured(run));
+    }
+    page.blank();
+  }
+
+  private static String measured(ComparedRun run) {
+    return run.path()
+        + ": "
+        + run.fileSystem()
+        + (run.device() == null ? "" : " on " + run.device())
+        + (run.model() == null ? "" : " (" + run.model() + ")")
+        + ", "
+        + LatencyText.of(run.measuredNanos());
+  }
+}

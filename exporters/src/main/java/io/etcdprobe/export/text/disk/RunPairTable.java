@@ -1,0 +1,93 @@
+package io.etcdprobe.export.text.disk;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.compare.ComparedQuantity;
+import io.etcdprobe.core.disk.compare.ComparedRun;
+import io.etcdprobe.core.disk.compare.ComparisonOutcome;
+import io.etcdprobe.core.disk.compare.Difference;
+import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.TextWidth;
+import java.util.List;
+
+/** Two runs, figure by figure. A narrow page has the ratio and the outcome only. */
+final class RunPairTable {
+
+  private static final int LABEL_COLUMNS = 17;
+  private static final int VALUE_COLUMNS = 12;
+
+  /** The widest heading of a run: a blank is before it. */
+  static final int NAME_COLUMNS = VALUE_COLUMNS - 1;
+
+  private static final int RATIO_COLUMNS = 8;
+  private static final int INTERVAL_COLUMNS = 17;
+  private static final int OUTCOME_COLUMNS = 11;
+
+  private final ComparedRun first;
+  private final ComparedRun second;
+  private final List<String> names;
+  private final Page page;
+  private final boolean values;
+  private final boolean intervals;
+
+  private RunPairTable(ComparedRun first, ComparedRun second, List<String> names, Page page) {
+    this.first = first;
+    this.second = second;
+    this.names = names;
+    this.page = page;
+    int least = LABEL_COLUMNS + RATIO_COLUMNS + OUTCOME_COLUMNS;
+    intervals = page.style().width() >= least + INTERVAL_COLUMNS;
+    values = page.style().width() >= least + INTERVAL_COLUMNS + 2 * VALUE_COLUMNS;
+  }
+
+  /**
+   * Writes the table.
+   *
+   * @param names of both runs, of at most {@link #NAME_COLUMNS}
+   */
+  static void render(
+      ComparedRun first,
+      ComparedRun second,
+      List<String> names,
+      List<Difference> differences,
+      Page page) {
+    new RunPairTable(first, second, names, page).render(differences);
+  }
+
+  private void render(List<Difference> differences) {
+    page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95 %") + "  difference");
+    for (Difference difference : differences) {
+      ComparedQuantity figure = difference.figure();
+      String row =
+          row(
+              figure.label(),
+              value(first, figure),
+              value(second, figure),
+              difference.ratio().estimateText(),
+              figure == ComparedQuantity.UNSAFE ? "-" : difference.ratio().intervalText());
+      page.raw(page.style().plain(row) + "  " + outcome(difference.outcome()));
+    }
+  }
+
+  private String row(String label, String one, String other, String ratio, String interval) {
+    return label
+        + " ".repeat(LABEL_COLUMNS - label.length())
+        + (values
+            ? TextWidth.aligned(one, VALUE_COLUMNS) + TextWidth.aligned(other, VALUE_COLUMNS)
+            : "")
+        + TextWidth.aligned(ratio, RATIO_COLUMNS)
+        + (intervals ? TextWidth.aligned(interval, INTERVAL_COLUMNS) : "");
+  }
+
+  private static String value(ComparedRun run, ComparedQuantity figure) {
+    Double value = run.figures().get(figure);
+    return value == null ? "-" : figure.text(value);
+  }
+
+  private String outcome(ComparisonOutcome outcome) {
+    return switch (outcome) {
+      case BETTER -> page.style().status(Status.PASS, "better");
+      case NO_DIFFERENCE -> "not shown";
+      case WORSE -> page.style().status(Status.FAIL, "worse");
+    };
+  }
+}

@@ -1,0 +1,130 @@
+package io.etcdprobe.export.text.explain;
+
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventText;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.evidence.UnreadMember;
+import io.etcdprobe.export.text.Page;
+import java.util.List;
+
+/** One incident at length: its culprit, the evidence, and its course. */
+record IncidentText(Explanation explanation, Page page, TimeText times) {
+
+  private static final int EVIDENCE = 5;
+  private static final int COURSE = 14;
+
+  /** As wide as the labels of a page. */
+  private static final int LABEL_COLUMNS = 15;
+
+  void write(Incident incident) {
+    page.heading(
+        times.zoned(incident.time()) + ": " + IncidentSummary.impact(explanation, incident));
+    incident.culprit().ifPresentOrElse(culprit -> culprit(incident, culprit), () -> open(incident));
+    incident.clients().forEach(client -> page.labelled("client", client.text()));
+    List<Event> course = incident.course();
+    int left = incident.leftOut();
+    page.raw("  " + page.style().faint("course"));
+    List<Event> shown = IncidentSummary.course(course, COURSE);
+    for (Event event : shown) {
+      String when = times.of(event);
+      page.labelled(
+          page.style().faint(when),
+          when.length(),
+          event.member() + " " + EventText.of(event),
+          LABEL_COLUMNS);
+    }
+    if (shown.size() < course.size() || left > 0) {
+      page.labelled("", "and " + (course.size() - shown.size() + left) + " more");
+    }
+    page.blank();
+  }
+
+  private void culprit(Incident incident, Culprit culprit) {
+    page.labelled(
+        "culprit",
+        "%s, %s sure: %s"
+            .formatted(
+                culprit.member(), IncidentSummary.percent(culprit.confidence()), culprit.why()));
+    outage(incident);
+    evidence(culprit.evidence());
+    page.labelled("advice", culprit.advice());
+    for (Suspect other : incident.suspects()) {
+      if (!culprit.is(other)) {
+        boolean also = other.confidence() >= Incident.NAMED;
+        page.labelled(also ? "also" : "less likely", suspect(other));
+      }
+    }
+    missing(incident);
+  }
+
+  private void open(Incident incident) {
+    page.labelled("culprit", "nobody can be named: the sources do not show enough");
+    outage(incident);
+    for (Suspect suspect : incident.suspects()) {
+      page.labelled("possible", suspect(suspect));
+      evidence(suspect.evidence());
+    }
+    missing(incident);
+    incident.experience().ifPresent(usual -> page.labelled("experience", usual));
+  }
+
+  /** Which members lost which leader when, and which were missing for a quorum. */
+  private void outage(Incident incident) {
+    LeaderOutage outage = incident.outage();
+    if (outage == null) {
+      return;
+    }
+    long from = outage.time().fromNanos();
+    String end = outage.ended() ? " to " + times.second(outage.time().toNanos()) : " on";
+    String time = LineOrder.is(from) ? "for a time" : "from " + times.second(from) + end;
+    if (outage.quorumLost()) {
+      page.labelled(
+          "quorum",
+          "lost %s: %s did not reach %s, of %d members"
+              .formatted(
+                  time, outage.member(), String.join(" and ", outage.out()), outage.voters()));
+    } else if (outage.leader() != null && !outage.leader().equals(outage.member())) {
+      page.labelled(
+          "leader",
+          outage.member() + " had none " + time + ", after it lost " + place(outage.leader()));
+    }
+  }
+
+  private String place(String member) {
+    return explanation.others().stream()
+        .filter(other -> other.name().equals(member))
+        .map(UnreadMember::place)
+        .findFirst()
+        .orElse(member);
+  }
+
+  private static String suspect(Suspect suspect) {
+    return IncidentSummary.suspect(suspect.member(), suspect.cause(), suspect.confidence());
+  }
+
+  private void evidence(List<Event> evidence) {
+    for (Event event : evidence.subList(0, Math.min(EVIDENCE, evidence.size()))) {
+      page.labelled("evidence", event.member() + " " + event.text() + " (" + where(event) + ")");
+    }
+    if (evidence.size() > EVIDENCE) {
+      page.labelled("", "and " + (evidence.size() - EVIDENCE) + " more");
+    }
+  }
+
+  /** Where it stands: of several the worst. */
+  private static String where(Event event) {
+    boolean several = event.count() > 1 && !event.origin().metrics();
+    return event.origin().text() + (several ? event.timed() ? ", the worst" : ", one" : "");
+  }
+
+  private void missing(Incident incident) {
+    for (String missing : incident.missing()) {
+      page.labelled("surer with", missing);
+    }
+  }
+}

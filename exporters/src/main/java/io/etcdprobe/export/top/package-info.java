@@ -1,5 +1,0 @@
-/** What {@code etcd-probe top} prints. */
-@NullMarked
-package io.etcdprobe.export.top;
-
-import org.jspecify.annotations.NullMarked;

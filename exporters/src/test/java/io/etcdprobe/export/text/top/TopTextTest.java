@@ -1,0 +1,107 @@
+package io.etcdprobe.export.text.top;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
+import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.attribution.keys.RaftTraffic;
+import io.etcdprobe.core.attribution.keys.TopReport;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.json.ResultObject;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TopTextTest {
+
+  private static final TopReport FLOOD =
+      new TopReport(
+          Tool.version("1"),
+          Instant.parse("2026-01-02T03:04:05Z"),
+          "http://10.0.0.2:2379",
+          new KeyActivity(
+              10_000_000_000L,
+              41.2,
+              0,
+              1_560_000,
+              0,
+              List.of(
+                  new KeyGroup(
+                      "configmaps/kube-system/extension-apiserver-authentication",
+                      5.1,
+                      0,
+                      1_530_000,
+                      0.124,
+                      0.981),
+                  new KeyGroup("leases/kube-node-lease/*", 36.1, 0, 15_900, 0.876, 0.0102),
+                  new KeyGroup("events/\u001b[31m/*", 0, 2.5, 0, 0.06, 0))),
+          List.of(
+              new DatabaseGrowth(
+                  "http://10.0.0.1:2379",
+                  900_000_000,
+                  812_000_000,
+                  2_147_483_648L,
+                  1_540_000,
+                  867_000_000_000L),
+              new DatabaseGrowth("http://10.0.0.2:2379", 900_000_000, 1000, null, -5e6, null)),
+          new RaftTraffic(44, 0));
+
+  @Test
+  void shouldShowWhoWritesAndHowTheDatabasesGrow() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    TopText.print(FLOOD, new PrintStream(out, true, StandardCharsets.UTF_8));
+
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .isEqualTo(
+            """
+            http://10.0.0.2:2379, 10 s: 41.2 writes/s, 0 deletes/s, 1.6 MB/s
+
+            writes/s  deletes/s   mean size  of bytes  keys
+                 5.1          0      300 kB    98.1 %  configmaps/kube-system/extension-apiserver-authentication
+                36.1          0       440 B    1.02 %  leases/kube-node-lease/*
+                   0        2.5           -       0 %  events/?[31m/*
+
+              in use      quota      growth   full in  database
+              812 MB     2.1 GB    1.5 MB/s  14.4 min  http://10.0.0.1:2379
+              1000 B       none     -5 MB/s         -  http://10.0.0.2:2379
+            """);
+  }
+
+  private static String text(KeyActivity keys, RaftTraffic raft) {
+    TopReport report =
+        new TopReport(FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void notesADroppedMessage() {
+    assertThat(text(FLOOD.keys().withDroppedMessage(), new RaftTraffic(44, 0)))
+        .contains("Note: these rates are too low.");
+  }
+
+  @Test
+  void notesEntriesThatTheWatchDoesNotSeeButNotThoseOfSidecars() {
+    KeyActivity idle = new KeyActivity(10_000_000_000L, 0, 0, 0, 0, List.of());
+
+    assertThat(text(idle, new RaftTraffic(6, 0))).doesNotContain("Note");
+    assertThat(text(idle, new RaftTraffic(3, 0.1))).contains("0.1 more writes/s go to the v2");
+    assertThat(text(idle, new RaftTraffic(90, 0))).contains("Raft commits 90 entries/s");
+    assertThat(text(idle, new RaftTraffic(90, 88))).doesNotContain("Raft commits");
+  }
+
+  @Test
+  void shouldReadItsOwnJson() throws Exception {
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    DocumentType.TOP.write(FLOOD, json);
+
+    assertThat(DocumentType.TOP.read(ResultObject.parse(json.toByteArray()))).isEqualTo(FLOOD);
+  }
+}

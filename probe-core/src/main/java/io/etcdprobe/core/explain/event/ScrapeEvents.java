@@ -1,0 +1,310 @@
+package io.etcdprobe.core.explain.event;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.event.Event.Origin;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the scrapes of one member, one after the other, into events: what happened between two of
+ * them. A histogram shows between which bounds the slowest event was, and no more. Use from one
+ * thread.
+ */
+public final class ScrapeEvents {
+
+  /** The metrics that are read, besides the process's start. */
+  public static final Set<String> FAMILIES =
+      Set.of(
+          EtcdMetric.SERVER_ID,
+          EtcdMetric.IS_LEADER,
+          EtcdMetric.HAS_LEADER,
+          EtcdMetric.QUOTA,
+          EtcdMetric.DB_SIZE,
+          EtcdMetric.WAL_FSYNC,
+          EtcdMetric.BACKEND_COMMIT,
+          EtcdMetric.HEARTBEAT_SEND_FAILURES,
+          EtcdMetric.LEADER_CHANGES,
+          EtcdMetric.PROPOSALS_FAILED,
+          EtcdMetric.SLOW_APPLY,
+          EtcdMetric.SLOW_READ_INDEXES,
+          EtcdMetric.PEER_SENT_FAILURES,
+          EtcdMetric.SNAPSHOT_SENT,
+          EtcdMetric.PEER_RTT,
+          EtcdMetric.ACTIVE_PEERS,
+          EtcdMetric.DEFRAG);
+
+  /** Counters, and what their growth shows. */
+  private static final Map<String, EventType> COUNTERS =
+      Map.of(
+          EtcdMetric.HEARTBEAT_SEND_FAILURES, EventType.LATE_HEARTBEAT,
+          EtcdMetric.LEADER_CHANGES, EventType.LEADER_CHANGE,
+          EtcdMetric.SLOW_APPLY, EventType.SLOW_REQUEST,
+          EtcdMetric.SLOW_READ_INDEXES, EventType.SLOW_READ_INDEX);
+
+  /** The same of counters for each peer. */
+  private static final Map<String, EventType> PEER_COUNTERS =
+      Map.of(
+          EtcdMetric.PEER_SENT_FAILURES, EventType.UNREACHABLE,
+          EtcdMetric.SNAPSHOT_SENT, EventType.SNAPSHOT_SENT);
+
+  /** How often the same source scraped other members. */
+  public interface Others {
+
+    /**
+     * How many scrapes the source made of one other member, of that with the most.
+     *
+     * @param fromNanos since the epoch, inclusive
+     * @param toNanos exclusive
+     */
+    long scrapes(long fromNanos, long toNanos);
+  }
+
+  /** A gap this many times the usual step is a scrape that failed. */
+  private static final double GAP_STEPS = 1.9;
+
+  /**
+   * etcd records the smoothed round trip to a peer twice in this time, as it probes each peer in
+   * two ways. While a probe fails, it records the last value again every 5 s
+   * (rafthttp/probing_status.go).
+   */
+  private static final long RECORDED_NANOS = 30_000_000_000L;
+
+  /** So many fdatasyncs over half a heartbeat interval between two scrapes are a slow disk. */
+  private static final long SEVERAL = 5;
+
+  /** A member that was added may take this long to start. */
+  private static final long JOINING_NANOS = 120_000_000_000L;
+
+  private final EventStore events;
+  private final String member;
+  private final String source;
+  private final long stepNanos;
+  private final double heartbeatSeconds;
+  private final Others others;
+  private final Set<String> onceActive = new HashSet<>();
+  private final Map<String, Long> outSince = new HashMap<>();
+  private long firstNanos;
+  private @Nullable MetricsReading before;
+  private TimeRange time = new TimeRange(0, 0);
+
+  /**
+   * @param member the key under which the events stand in the store
+   * @param source where the scrapes come from, for people
+   * @param stepNanos the usual time between two scrapes
+   * @param others shows whether a gap is this member's, or the source's
+   */
+  public ScrapeEvents(
+      EventStore events,
+      String member,
+      String source,
+      long stepNanos,
+      ElectionTiming timing,
+      Others others) {
+    this.events = events;
+    this.member = member;
+    this.source = source;
+    this.stepNanos = stepNanos;
+    this.others = others;
+    this.heartbeatSeconds = timing.heartbeatNanos() / 1e9;
+  }
+
+  /**
+   * Takes the next scrape.
+   *
+   * @param nanos when it was made, since the epoch, later than the one before
+   */
+  public void take(long nanos, MetricsReading reading) {
+    MetricsReading earlier = before;
+    firstNanos = earlier == null ? nanos : firstNanos;
+    time = new TimeRange(earlier == null ? nanos : time.toNanos(), nanos);
+    if (earlier != null && unanswered()) {
+      add(EventType.UNANSWERED, new TimeRange(time.fromNanos() + stepNanos, nanos), "up");
+    }
+    state(earlier, reading);
+    if (earlier != null && reading.sameProcess(earlier)) {
+      step(earlier, reading);
+    } else if (earlier != null) {
+      long start = Math.round(reading.value(EtcdMetric.PROCESS_START) * 1e9);
+      // The process before it may have ended right after its last scrape.
+      long end = Math.clamp(start, time.fromNanos(), nanos);
+      add(EventType.STARTED, new TimeRange(time.fromNanos(), end), EtcdMetric.PROCESS_START);
+    }
+    before = reading;
+  }
+
+  /** Whether the member did not answer a scrape, and the source went on scraping others. */
+  private boolean unanswered() {
+    if (stepNanos <= 0 || time.nanos() <= GAP_STEPS * stepNanos) {
+      return false;
+    }
+    // Before and after a gap of its own, a source scrapes each member once, at most twice.
+    long expected = Math.min(3, Math.round(time.nanos() / stepNanos));
+    return others.scrapes(time.fromNanos(), time.toNanos()) >= expected;
+  }
+
+  /** What the member's gauges show at the time of a scrape. */
+  private void state(@Nullable MetricsReading earlier, MetricsReading now) {
+    boolean led = earlier != null && earlier.value(EtcdMetric.IS_LEADER) == 1;
+    if (now.value(EtcdMetric.IS_LEADER) == 1 && !led) {
+      counted(EventType.LEADER_FOUND, member, 1, EtcdMetric.IS_LEADER);
+      counted(EventType.BECAME_LEADER, "", earlier == null ? 0 : 1, EtcdMetric.IS_LEADER);
+    }
+    if (now.value(EtcdMetric.HAS_LEADER) == 0) {
+      long at = time.toNanos();
+      add(EventType.NO_LEADER, new TimeRange(at, at), EtcdMetric.HAS_LEADER);
+    }
+    now.byLabel(EtcdMetric.ACTIVE_PEERS).entrySet().stream()
+        .filter(peer -> peer.getValue() > 0)
+        .forEach(peer -> onceActive.add(peer.getKey()));
+    double quota = now.value(EtcdMetric.QUOTA);
+    if (quota > 0 && now.value(EtcdMetric.DB_SIZE) >= quota) {
+      add(EventType.QUOTA_REACHED, time, EtcdMetric.DB_SIZE);
+    }
+  }
+
+  /** What happened between two scrapes of one process. */
+  private void step(MetricsReading earlier, MetricsReading now) {
+    slow(EventType.SLOW_FDATASYNC, EtcdMetric.WAL_FSYNC, earlier, now);
+    slow(EventType.SLOW_COMMIT, EtcdMetric.BACKEND_COMMIT, earlier, now);
+    COUNTERS.forEach((family, type) -> counted(type, "", now.growth(family, earlier), family));
+    PEER_COUNTERS.forEach(
+        (family, type) ->
+            now.growthByLabel(family, earlier)
+                .forEach((peer, growth) -> counted(type, peer, growth, family)));
+    now.histogramsByLabel()
+        .getOrDefault(EtcdMetric.PEER_RTT, Map.of())
+        .keySet()
+        .forEach(peer -> roundTrips(peer, now, earlier));
+    Map<String, Double> active = earlier.byLabel(EtcdMetric.ACTIVE_PEERS);
+    now.byLabel(EtcdMetric.ACTIVE_PEERS)
+        .forEach(
+            (peer, after) -> {
+              double change = after - active.getOrDefault(peer, after);
+              counted(EventType.PEER_INACTIVE, peer, change < 0 ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
+              counted(EventType.PEER_ACTIVE, peer, change > 0 ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
+            });
+    outSinceFirstScrape(earlier, now);
+    Buckets defragged = now.histogramGrowth(EtcdMetric.DEFRAG, earlier);
+    if (defragged != null && defragged.count() > 0) {
+      double seconds = defragged.sum() / defragged.count();
+      add(
+          EventType.DEFRAGMENTATION,
+          "",
+          time,
+          defragged.count(),
+          seconds,
+          seconds,
+          EtcdMetric.DEFRAG);
+    }
+  }
+
+  /**
+   * Peers that were active in no scrape. The gauge has 0 for a removed peer too, and no series for
+   * one that was never reached. But only to a member does etcd go on sending messages and probes.
+   */
+  private void outSinceFirstScrape(MetricsReading earlier, MetricsReading now) {
+    if (now.byLabel(EtcdMetric.ACTIVE_PEERS).keySet().stream().allMatch(String::isEmpty)) {
+      return;
+    }
+    Map<String, Double> failures = now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier);
+    Set<String> peers = new TreeSet<>(failures.keySet());
+    peers.addAll(now.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).keySet());
+    peers.removeAll(onceActive);
+    for (String peer : peers) {
+      Buckets probes = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
+      if (failures.getOrDefault(peer, 0.0) > 0 || (probes != null && probes.count() > 0)) {
+        long since = outSince.computeIfAbsent(peer, _ -> time.fromNanos());
+        boolean lasts = since == firstNanos || time.toNanos() - since >= JOINING_NANOS;
+        counted(EventType.PEER_OUT, peer, lasts ? 1 : 0, EtcdMetric.ACTIVE_PEERS);
+      }
+    }
+  }
+
+  private void slow(EventType type, String family, MetricsReading earlier, MetricsReading now) {
+    Buckets growth = now.histogramGrowth(family, earlier);
+    if (growth == null) {
+      return;
+    }
+    long over = growth.surelyOver(heartbeatSeconds / 2);
+    double slowest = growth.slowestOver();
+    if (over >= SEVERAL || (over > 0 && slowest >= heartbeatSeconds)) {
+      add(type, "", time, over, slowest, growth.slowestAtMost(), family);
+    }
+  }
+
+  /** Round trips of which at least half took longer than half a heartbeat interval. */
+  private void roundTrips(String peer, MetricsReading now, MetricsReading earlier) {
+    Buckets growth = now.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
+    if (growth != null
+        && growth.count() > 0
+        && answered(peer, growth.count(), now, earlier)
+        && 2 * growth.surelyOver(heartbeatSeconds / 2) >= growth.count()) {
+      add(
+          EventType.SLOW_ROUND_TRIP,
+          peer,
+          time,
+          growth.count(),
+          growth.slowestOver(),
+          growth.slowestAtMost(),
+          EtcdMetric.PEER_RTT);
+    }
+  }
+
+  /**
+   * Whether a peer answered all the time between two scrapes, as far as they show it. Otherwise its
+   * round trips are of the time before. The gauge shows a peer as active for minutes if its host
+   * vanished.
+   *
+   * @param roundTrips how many were recorded
+   */
+  private boolean answered(
+      String peer, long roundTrips, MetricsReading now, MetricsReading earlier) {
+    if (roundTrips > 2 * (1 + time.nanos() / RECORDED_NANOS)) {
+      return false;
+    }
+    Double active = now.byLabel(EtcdMetric.ACTIVE_PEERS).get(peer);
+    if (active != null) {
+      return active > 0 && earlier.byLabel(EtcdMetric.ACTIVE_PEERS).getOrDefault(peer, active) > 0;
+    }
+    return now.growthByLabel(EtcdMetric.PEER_SENT_FAILURES, earlier).getOrDefault(peer, 0.0) == 0;
+  }
+
+  /** Adds so many events; none if the number is below 1 or unknown. */
+  private void counted(EventType type, String peer, double count, String family) {
+    if (count >= 1) {
+      add(type, peer, time, (long) count, Double.NaN, Double.NaN, family);
+    }
+  }
+
+  private void add(EventType type, TimeRange when, String family) {
+    add(type, "", when, 1, Double.NaN, Double.NaN, family);
+  }
+
+  private void add(
+      EventType type,
+      String peer,
+      TimeRange when,
+      long count,
+      double atLeast,
+      double atMost,
+      String family) {
+    events.add(
+        Event.of(
+            type,
+            member,
+            peer,
+            when.fromNanos(),
+            when.toNanos(),
+            count,
+            atLeast,
+            atMost,
+            Origin.series(source, family)));
+  }
+}

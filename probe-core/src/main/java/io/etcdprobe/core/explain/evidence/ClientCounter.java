@@ -1,0 +1,97 @@
+package io.etcdprobe.core.explain.evidence;
+
+import io.etcdprobe.core.explain.event.TimeRange;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Counts slow requests by client, member and time. They are no events: etcd has another line of
+ * most of them. If there are too many sums, the smaller half is dropped. So memory is bounded, and
+ * no count is too high. Use from one thread.
+ */
+public final class ClientCounter {
+
+  private static final long SLOT_NANOS = 10_000_000_000L;
+  private static final int MOST_SUMS = 20_000;
+
+  /** The smallest part of all requests, or of all bytes, that deserves a name. */
+  private static final double NAMED = 0.2;
+
+  private static final Comparator<ClientRequests> LARGEST_FIRST =
+      Comparator.comparingLong(ClientRequests::bytes)
+          .thenComparingLong(ClientRequests::count)
+          .reversed()
+          .thenComparing(ClientRequests::address)
+          .thenComparing(ClientRequests::member);
+
+  /** By time, then by address and member. */
+  private final NavigableMap<Long, Map<Map.Entry<String, String>, ClientRequests>> slots =
+      new TreeMap<>();
+
+  private int sums;
+
+  /**
+   * Adds requests.
+   *
+   * @param atNanos when they ended, since the epoch
+   */
+  public void add(long atNanos, ClientRequests requests) {
+    Map<Map.Entry<String, String>, ClientRequests> slot =
+        slots.computeIfAbsent(Math.floorDiv(atNanos, SLOT_NANOS), key -> new HashMap<>());
+    int before = slot.size();
+    merge(slot, requests);
+    sums += slot.size() - before;
+    if (sums > MOST_SUMS) {
+      dropSmallerHalf();
+    }
+  }
+
+  private static void merge(
+      Map<Map.Entry<String, String>, ClientRequests> into, ClientRequests requests) {
+    into.merge(Map.entry(requests.address(), requests.member()), requests, ClientRequests::plus);
+  }
+
+  private void dropSmallerHalf() {
+    List<Map.Entry<Long, ClientRequests>> kept =
+        slots.entrySet().stream()
+            .flatMap(
+                slot -> slot.getValue().values().stream().map(sum -> Map.entry(slot.getKey(), sum)))
+            .sorted(Map.Entry.comparingByValue(LARGEST_FIRST))
+            .limit(MOST_SUMS / 2)
+            .toList();
+    slots.clear();
+    sums = 0;
+    kept.forEach(sum -> add(sum.getKey() * SLOT_NANOS, sum.getValue()));
+  }
+
+  /**
+   * The clients with a notable part of the requests or bytes, the most bytes first.
+   *
+   * @param time is extended to whole 10 s
+   * @param names gives the name for the key of a member
+   */
+  public List<ClientRequests> largest(TimeRange time, UnaryOperator<String> names) {
+    long first = Math.floorDiv(time.fromNanos(), SLOT_NANOS);
+    long last = Math.max(first, Math.floorDiv(time.toNanos(), SLOT_NANOS));
+    Map<Map.Entry<String, String>, ClientRequests> all = new HashMap<>();
+    for (Map<Map.Entry<String, String>, ClientRequests> slot :
+        slots.subMap(first, true, last, true).values()) {
+      for (ClientRequests sum : slot.values()) {
+        merge(
+            all,
+            new ClientRequests(sum.address(), names.apply(sum.member()), sum.count(), sum.bytes()));
+      }
+    }
+    long count = all.values().stream().mapToLong(ClientRequests::count).sum();
+    long bytes = all.values().stream().mapToLong(ClientRequests::bytes).sum();
+    return all.values().stream()
+        .filter(sum -> sum.count() >= NAMED * count || (bytes > 0 && sum.bytes() >= NAMED * bytes))
+        .sorted(LARGEST_FIRST)
+        .toList();
+  }
+}

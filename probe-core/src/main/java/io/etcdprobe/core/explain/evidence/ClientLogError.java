@@ -1,0 +1,181 @@
+package io.etcdprobe.core.explain.evidence;
+
+import io.etcdprobe.core.common.json.Derived;
+import io.etcdprobe.core.common.text.SecretNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client of etcd, such as kube-apiserver, kubeadm, k3s or Patroni, complained of in its own
+ * log. It shows nothing of a member but what the client saw of it.
+ *
+ * @param line where it stands, from 1
+ * @param address that the client could not use; null if the line names none
+ * @param error in the words of Go, of Python, of the kernel, or of etcd's answer
+ */
+@Derived({"text", "advice"})
+public record ClientLogError(long line, @Nullable String address, String error) {
+
+  private static final int LONGEST = 160;
+
+  /** gRPC: {@code dial tcp 10.0.0.1:2379: connect: no route to host}. */
+  private static final Pattern DIALLED =
+      Pattern.compile("dial tcp(?: (\\S{1,200}?:\\d+))?: (?:connect: )?([^\"\\\\}]{1,200})");
+
+  /** {@code failed to get etcd MemberList: ... transport: authentication handshake failed: ...}. */
+  private static final Pattern HANDSHAKE =
+      Pattern.compile("etcd.{1,1000}transport: (authentication handshake failed[^\"\\\\}]{0,200})");
+
+  /**
+   * An answer: {@code rpc error: code = Unavailable desc = etcdserver: leader changed}. Programs
+   * pass its second part on in many ways.
+   */
+  private static final Pattern ANSWERED =
+      Pattern.compile(
+          "(etcdserver: [^\"\\\\}]{1,200})|(?:desc = |etcd status: )(context deadline exceeded)");
+
+  /**
+   * The client's last address: {@code etcd-endpoints://0xc000fdc8c0/10.0.0.1:2379}, or {@code
+   * endpoint://client-UUID/10.0.0.1:2379} of etcd 3.4.
+   */
+  private static final Pattern TARGET =
+      Pattern.compile("endpoints?://[^/\"]{1,60}/([^\"\\\\,]{1,200})");
+
+  /** urllib3, as Patroni uses it: {@code HTTPSConnectionPool(host='m1', port=2379): ...}. */
+  private static final Pattern POOL =
+      Pattern.compile(
+          "host='([^']{1,200})', port=(\\d+)\\).{0,400}?(Read timed out|timed out|Connection"
+              + " refused|No route to host|Name or service not known|certificate verify failed)");
+
+  /**
+   * k3s and RKE2, whose server has another name or address than before: {@code this server is a not
+   * a member of the etcd cluster. Found [m1=https://10.0.0.1:2380], expect: m1=https://...}.
+   */
+  private static final Pattern STRANGER =
+      Pattern.compile("not a member of the etcd cluster.{1,2000}expect: ([^\\s\"\\\\]{1,200})");
+
+  private static final String NO_MEMBER = "etcd has no member of this name and address";
+
+  private record Rule(Pattern words, String advice) {}
+
+  /** The first that fits holds. */
+  private static final List<Rule> RULES =
+      List.of(
+          rule(
+              "^" + NO_MEMBER,
+              "k3s and RKE2 then do not go on. Give the server the name and address that it had, or"
+                  + " take it out with etcdctl member remove, empty its data directory, and let it"
+                  + " join again"),
+          rule(
+              "^etcdserver: member not found",
+              "The member that the client names was removed. If it is to come back, empty its data"
+                  + " directory, and add it with etcdctl member add"),
+          rule(
+              "^etcdserver: too many requests",
+              "The members have agreed on over 5000 changes that are not applied yet. Look in"
+                  + " etcd's own log of that time for slow requests, slow fdatasyncs and a"
+                  + " defragmentation"),
+          rule(
+              "^(lookup |Name or service)",
+              "The name was not resolved. Look it up on the client's host (getent hosts NAME)"),
+          rule(
+              "handshake",
+              "The port answers, but TLS does not come about. Compare the certificates of both"
+                  + " sides, and read etcd's own log of that time"),
+          rule(
+              "[cC]onnection refused",
+              "No process listens there. Read etcd's own log on that host"),
+          rule(
+              "[nN]o route to host",
+              "The host is off, or a firewall rejects the port. Try the port from the client's host"
+                  + " (nc -vz), and look whether etcd runs there"),
+          rule(
+              "deadline exceeded|Read timed out",
+              "No answer came in time: etcd has no leader there, is slow, or does not run. Read"
+                  + " etcd's own log of that time"),
+          rule(
+              "i/o timeout|^timed out",
+              "Nothing answers there: the host is off, or a firewall drops the packets. Try the"
+                  + " port from the client's host (nc -vz)"),
+          rule(
+              "not enough started members|unhealthy cluster",
+              "A member that was added and does not run counts for the quorum. etcdctl member list"
+                  + " shows it: start it, or remove it"),
+          rule(
+              "learner",
+              "etcdctl member list shows the learner. Its own log shows what it waits for"),
+          rule("", "Read etcd's own log of that time"));
+
+  /** Hides the names of Secrets in the error. */
+  public ClientLogError {
+    error = SecretNames.hideInText(error);
+  }
+
+  private static Rule rule(String words, String advice) {
+    return new Rule(Pattern.compile(words), advice);
+  }
+
+  /**
+   * The complaint in a line that is not etcd's own; empty if it has none.
+   *
+   * @param line at most some thousand characters
+   * @param number of the line, from 1
+   */
+  public static Optional<ClientLogError> of(String line, long number) {
+    Matcher dialled = DIALLED.matcher(line);
+    if (dialled.find()) {
+      return Optional.of(new ClientLogError(number, dialled.group(1), shortened(dialled.group(2))));
+    }
+    Matcher handshake = HANDSHAKE.matcher(line);
+    if (handshake.find()) {
+      return Optional.of(new ClientLogError(number, null, shortened(handshake.group(1))));
+    }
+    Matcher pool = POOL.matcher(line);
+    if (pool.find()) {
+      String address = pool.group(1) + ":" + pool.group(2);
+      return Optional.of(new ClientLogError(number, address, pool.group(3)));
+    }
+    Matcher stranger = STRANGER.matcher(line);
+    if (stranger.find()) {
+      return Optional.of(new ClientLogError(number, stranger.group(1), NO_MEMBER));
+    }
+    Matcher answered = ANSWERED.matcher(line);
+    if (!answered.find()) {
+      return Optional.empty();
+    }
+    Matcher target = TARGET.matcher(line);
+    String address = target.find() ? target.group(1) : null;
+    String answer = answered.group(1) == null ? answered.group(2) : answered.group(1);
+    return Optional.of(new ClientLogError(number, address, shortened(answer)));
+  }
+
+  private static String shortened(String error) {
+    int end = error.indexOf(". ");
+    String first = (end < 0 ? error : error.substring(0, end)).strip();
+    return first.length() > LONGEST ? first.substring(0, LONGEST) + "..." : first;
+  }
+
+  /** For people: {@code a client did not reach 10.0.0.1:2379: no route to host}. */
+  public String text() {
+    if (error.equals(NO_MEMBER)) {
+      return error + ": " + address;
+    }
+    String where = address == null ? "etcd" : address;
+    return error.startsWith("etcdserver: ")
+        ? "a client was answered by " + where + ": " + error
+        : "a client did not reach " + where + ": " + error;
+  }
+
+  /** What to do next, as sentences. */
+  public String advice() {
+    return RULES.stream()
+            .filter(rule -> rule.words.matcher(error).find())
+            .map(Rule::advice)
+            .findFirst()
+            .orElseThrow()
+        + ".";
+  }
+}

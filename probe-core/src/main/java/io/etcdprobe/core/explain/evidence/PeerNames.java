@@ -1,0 +1,75 @@
+package io.etcdprobe.core.explain.evidence;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The identifiers, addresses and names of members, as the lines of others have them. etcd's lines
+ * name peers by their identifiers, people know them by names.
+ */
+public final class PeerNames {
+
+  /** More come from garbage only. */
+  private static final int MOST = 64;
+
+  private final Map<String, String> addresses = new LinkedHashMap<>();
+  private final Map<String, String> names = new HashMap<>();
+  private final Set<String> removed = new HashSet<>();
+
+  /** A peer with this identifier exists. */
+  public void peer(String id) {
+    address(id, "");
+  }
+
+  /**
+   * A peer has this address.
+   *
+   * @param url such as {@code https://10.0.0.3:2380}; empty if unknown
+   */
+  public void address(String id, String url) {
+    if (!id.isEmpty() && (addresses.size() < MOST || addresses.containsKey(id))) {
+      addresses.merge(id, host(url), (old, told) -> told.isEmpty() ? old : told);
+    }
+  }
+
+  /** The member was removed from the cluster. */
+  public void remove(String id) {
+    if (removed.size() < MOST) {
+      removed.add(id);
+    }
+  }
+
+  /** Whether a member was removed from the cluster. */
+  boolean removed(String id) {
+    return removed.contains(id);
+  }
+
+  /** The member at this address has this name. */
+  public void name(String name, String url) {
+    if (!name.isEmpty() && names.size() < MOST) {
+      names.putIfAbsent(host(url), name);
+    }
+  }
+
+  private static String host(String url) {
+    int scheme = url.indexOf("://");
+    String host = scheme < 0 ? url : url.substring(scheme + 3);
+    int path = host.indexOf('/');
+    String bare = path < 0 ? host : host.substring(0, path);
+    return bare.endsWith(":") ? bare.substring(0, bare.length() - 1) : bare;
+  }
+
+  /** The addresses by identifier, also of members that were removed; empty where none is known. */
+  Map<String, String> addresses() {
+    return addresses;
+  }
+
+  /** The name of the member with this identifier; empty if no line has it. */
+  String name(String id) {
+    String address = addresses.getOrDefault(id, "");
+    return address.isEmpty() ? "" : names.getOrDefault(address, "");
+  }
+}

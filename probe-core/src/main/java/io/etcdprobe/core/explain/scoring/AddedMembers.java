@@ -1,0 +1,50 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Members that were added to a cluster while the sources were written. */
+final class AddedMembers {
+
+  private AddedMembers() {}
+
+  /**
+   * Those that never started: since they were added, there was no sign of them.
+   *
+   * @param members whose logs or metrics were read
+   */
+  static Set<String> neverStarted(List<Event> events, List<MemberCoverage> members) {
+    Map<String, Long> added = new HashMap<>();
+    for (Event event : events) {
+      if (event.type() == EventType.MEMBER_ADDED) {
+        added.merge(event.peer(), event.fromNanos(), Math::max);
+      }
+    }
+    Set<String> silent = new HashSet<>(added.keySet());
+    members.forEach(member -> silent.remove(member.member()));
+    for (Event event : events) {
+      boolean heard =
+          switch (event.type()) {
+            case MEMBER_ADDED,
+                PEER_OUT,
+                UNREACHABLE,
+                REFUSED,
+                QUEUE_FULL,
+                SNAPSHOT_FAILED,
+                WARNED_OF ->
+                false;
+            default -> true;
+          };
+      if (heard && event.toNanos() >= added.getOrDefault(event.peer(), Long.MAX_VALUE)) {
+        silent.remove(event.peer());
+      }
+    }
+    return silent;
+  }
+}

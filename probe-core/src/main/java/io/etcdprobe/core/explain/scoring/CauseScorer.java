@@ -1,0 +1,328 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.attribution.keys.SlowRequests;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Weighs what speaks for and against each explanation of one incident. Each piece of evidence adds
+ * to the logarithm of the odds of the explanations that it fits; the confidence of an explanation
+ * is its share of all odds, with "nothing that the sources show" as one more explanation. The
+ * weights are round numbers: they show which evidence is strong (a logged fdatasync of 1 s and
+ * more, a process that ended) and which is weak (a slow request). Plays of real clusters set them
+ * (the lab in {@code examples}).
+ */
+final class CauseScorer {
+
+  private static final double NOTHING = 2;
+  private static final double DECISIVE = 6;
+  private static final double STRONG = 4;
+  private static final double MEDIUM = 2;
+  private static final double WEAK = 1;
+
+  /** Confidences below this are not worth showing. */
+  private static final double SHOWN = 0.05;
+
+  private static final int SUSPECTS = 5;
+  private static final int OVERLOAD_REQUESTS = 20;
+
+  /** Each client lists what it watches once when it starts. */
+  private static final int OVERLOAD_LISTS = 5;
+
+  /** What a member suffers from, whoever caused it. */
+  private static final Set<Cause> EFFECTS =
+      EnumSet.of(
+          Cause.NO_LEADER, Cause.LEADER_FLAPPING, Cause.FOLLOWER_LAGGING, Cause.NOT_REACHABLE);
+
+  /** Why processes end or do not begin. Several may be true, each for a reason of its own. */
+  private static final Set<Cause> ENDS =
+      Collections.unmodifiableSet(
+          EnumSet.of(
+              Cause.MEMBER_DOWN,
+              Cause.STOPPED,
+              Cause.OUT_OF_MEMORY,
+              Cause.DATA_DAMAGED,
+              Cause.DISK_ERROR,
+              Cause.DISK_FULL,
+              Cause.MEMBER_REMOVED,
+              Cause.CONFIGURATION,
+              Cause.NAME_LOOKUP,
+              Cause.DATABASE_LOCKED,
+              Cause.NOT_STARTED,
+              Cause.CHANGE_REFUSED,
+              Cause.CRASHED));
+
+  private record Explanation(String member, Cause cause) {}
+
+  /** The events that count for one explanation, and their weight. */
+  private static final class Case {
+    private double odds;
+    private final Set<Event> evidence = new LinkedHashSet<>();
+  }
+
+  private final IncidentEvidence incident;
+  private final Map<Explanation, Case> cases = new LinkedHashMap<>();
+
+  CauseScorer(IncidentEvidence incident) {
+    this.incident = incident;
+    for (String member : incident.members()) {
+      warned(member);
+      volume(member);
+      down(member);
+      disk(member);
+      processor(member);
+      defragmentation(member);
+      applying(member);
+      waiting(member);
+    }
+    PathCauses.weigh(incident, this::add);
+    StatedCauses.weigh(incident, this::add);
+    cluster();
+  }
+
+  /** Some more for several of them, but a hundred are not a hundred times as sure. */
+  private static double several(List<Event> events) {
+    return several(IncidentEvidence.count(events));
+  }
+
+  private static double several(long count) {
+    return Math.min(MEDIUM, Math.log(Math.max(1, count)) / 2);
+  }
+
+  private void add(String member, Cause cause, double weight, List<Event> evidence) {
+    if (evidence.isEmpty() && weight > 0) {
+      return;
+    }
+    Case each = cases.computeIfAbsent(new Explanation(member, cause), key -> new Case());
+    each.odds += weight;
+    each.evidence.addAll(evidence);
+  }
+
+  /**
+   * A watch saw each second what logs and scrapes only hint at. It repeats itself while the trouble
+   * lasts: that is one piece of evidence.
+   */
+  private void warned(String member) {
+    Map<String, List<Event>> warnings =
+        incident.of(member, EventType.WARNED_OF).stream()
+            .collect(Collectors.groupingBy(Event::peer, LinkedHashMap::new, Collectors.toList()));
+    warnings.forEach(
+        (key, all) ->
+            Cause.of(key)
+                .ifPresent(
+                    cause ->
+                        add(
+                            member,
+                            cause,
+                            EFFECTS.contains(cause) ? WEAK : DECISIVE + several(all),
+                            all)));
+  }
+
+  private void volume(String member) {
+    add(
+        member,
+        Cause.DISK_FULL,
+        DECISIVE + WEAK,
+        incident.of(member, EventType.VOLUME_FULL, EventType.NO_SEGMENT));
+  }
+
+  private void down(String member) {
+    List<Event> ends =
+        incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY);
+    List<Event> starts = incident.own(member, EventType.STARTED);
+    List<Event> missed =
+        incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);
+    Cause cause = StatedCauses.end(incident, member);
+    add(member, cause, STRONG + WEAK, ends.isEmpty() ? starts : ends);
+    add(member, cause, MEDIUM, incident.of(member, EventType.UNANSWERED));
+    add(member, cause, MEDIUM + WEAK, incident.refused(member));
+    add(member, cause, MEDIUM + WEAK, incident.closedBy(member));
+    add(member, cause, STRONG, incident.gone(member));
+    if (incident.ended(member)) {
+      add(member, cause, WEAK, starts);
+      add(member, cause, WEAK, missed);
+    }
+  }
+
+  private void disk(String member) {
+    List<Event> late = incident.late(member);
+    List<Event> all = incident.longEnough(incident.slowSyncs(member), late);
+    List<Event> syncs = incident.whileItLed(member, all);
+    if (syncs.isEmpty() && !all.isEmpty()) {
+      add(member, Cause.DISK_STALL, WEAK, all);
+      return;
+    }
+    if (!syncs.isEmpty()) {
+      List<Event> saved = incident.savedBefore(member, syncs);
+      Cause cause = saved.isEmpty() ? Cause.DISK_STALL : Cause.MAINTENANCE;
+      double worst = IncidentEvidence.worst(syncs);
+      double risky = incident.timing().leadershipAtRiskNanos() / 1e9;
+      double weight =
+          worst >= risky
+              ? STRONG
+              : worst >= 2 * incident.timing().heartbeatNanos() / 1e9 ? MEDIUM + WEAK : WEAK;
+      add(member, cause, weight + several(syncs), syncs);
+      add(member, cause, incident.led(member) ? MEDIUM : 0, syncs);
+      add(member, cause, WEAK / 2, incident.of(member, EventType.SLOW_COMMIT));
+      add(member, cause, WEAK, late);
+      add(member, cause, incident.alsoRoundTrips(member) ? -STRONG : 0, syncs);
+      add(member, cause, WEAK, saved);
+      return;
+    }
+    if (!late.isEmpty()) {
+      add(
+          member,
+          Cause.DISK_STALL,
+          incident.diskWouldTell(member, late) ? -MEDIUM : MEDIUM + several(late) / 2,
+          late);
+    }
+    add(member, Cause.DISK_STALL, WEAK / 2, incident.of(member, EventType.SLOW_COMMIT));
+  }
+
+  private void processor(String member) {
+    List<Event> late = incident.late(member);
+    if (incident.ended(member)) {
+      return;
+    }
+    boolean slowDisk = !incident.longEnough(incident.slowSyncs(member), late).isEmpty();
+    if (!late.isEmpty()) {
+      double weight =
+          slowDisk ? 0 : incident.diskWouldTell(member, late) ? STRONG : WEAK + WEAK / 2;
+      add(member, Cause.CPU_STARVED, weight + several(late) / 2, late);
+    }
+    if (slowDisk && incident.alsoRoundTrips(member)) {
+      List<Event> evidence = new ArrayList<>(incident.of(member, EventType.SLOW_ROUND_TRIP));
+      evidence.addAll(late);
+      add(member, Cause.CPU_STARVED, STRONG + MEDIUM, evidence);
+    }
+    List<Event> silent = incident.silent(member);
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM, silent);
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.unaware(member));
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.ledOn(member));
+    // It stood still, and its log has no fdatasync of a second.
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.readLate(member));
+    add(member, Cause.CPU_STARVED, WEAK / 2, incident.of(member, EventType.UNANSWERED));
+  }
+
+  private void defragmentation(String member) {
+    List<Event> rewrites =
+        IncidentEvents.where(
+            incident.of(member, EventType.DEFRAGMENTATION),
+            event -> !(event.atLeastSeconds() < 0.5));
+    if (!rewrites.isEmpty()) {
+      List<Event> slow =
+          incident.of(
+              member, EventType.LATE_HEARTBEAT, EventType.SLOW_REQUEST, EventType.SLOW_APPLY);
+      add(member, Cause.DEFRAGMENTATION, STRONG, rewrites);
+      add(member, Cause.DEFRAGMENTATION, WEAK, slow);
+    }
+  }
+
+  private void waiting(String member) {
+    List<Event> waited =
+        incident.impact() == Impact.SLOW ? incident.waitedAlone(member) : List.of();
+    add(member, Cause.DISK_STALL, MEDIUM, waited);
+    add(member, Cause.CPU_STARVED, WEAK + WEAK / 2, waited);
+    add(member, Cause.NETWORK_SLOW, WEAK, waited);
+  }
+
+  /**
+   * Changes that wait for nobody but this member: they are applied in one loop, after the cluster
+   * has agreed on them.
+   */
+  private void applying(String member) {
+    List<Event> slow =
+        IncidentEvents.where(
+            incident.of(member, EventType.SLOW_APPLY),
+            event -> event.atLeastSeconds() >= Event.FELT_SECONDS);
+    if (incident.impact() == Impact.SLOW && incident.slowSyncs(member).isEmpty()) {
+      add(member, Cause.OVERLOAD, MEDIUM + WEAK, slow);
+      // It has much to remove, or its commits are slow.
+      List<Event> compactions =
+          IncidentEvents.where(
+              incident.of(member, EventType.COMPACTION),
+              event -> event.atLeastSeconds() >= SlownessFilter.LONG_COMPACTION_SECONDS);
+      add(member, Cause.OVERLOAD, MEDIUM, compactions);
+      add(member, Cause.DISK_STALL, WEAK + WEAK / 2, compactions);
+    }
+  }
+
+  private void cluster() {
+    add(Finding.CLUSTER, Cause.QUOTA, DECISIVE, incident.course(EventType.QUOTA_REACHED));
+    Map<String, Long> slow = new HashMap<>();
+    List<Event> requests = incident.course(EventType.SLOW_REQUEST, EventType.SLOW_APPLY);
+    requests.forEach(event -> slow.merge(event.member(), event.count(), Long::sum));
+    long members = slow.values().stream().filter(count -> count >= OVERLOAD_REQUESTS).count();
+    if (members * 2 > incident.coverage().size()) {
+      add(Finding.CLUSTER, Cause.OVERLOAD, WEAK, requests);
+    }
+    largeAnswers(requests);
+  }
+
+  /** Many slow lists of megabytes are an overload, unless the disk or the process was slow too. */
+  private void largeAnswers(List<Event> requests) {
+    long large =
+        requests.stream().mapToLong(event -> SlowRequests.largeLists(event.requests())).sum();
+    if (large >= OVERLOAD_LISTS
+        && incident.impact() == Impact.SLOW
+        && incident.course(EventType.SLOW_FDATASYNC, EventType.LATE_HEARTBEAT).isEmpty()) {
+      add(Finding.CLUSTER, Cause.OVERLOAD, WEAK + several(large), requests);
+    }
+  }
+
+  /** The suspects, the likeliest first. */
+  List<Suspect> suspects() {
+    List<Suspect> suspects = new ArrayList<>();
+    for (Map.Entry<Explanation, Case> each : cases.entrySet()) {
+      double odds = Math.exp(each.getValue().odds);
+      double confidence = odds / (odds + rivals(each.getKey(), each.getValue()));
+      if (confidence >= SHOWN && each.getValue().odds > 0) {
+        suspects.add(
+            new Suspect(
+                each.getKey().member,
+                each.getKey().cause,
+                confidence,
+                Event.joined(List.copyOf(each.getValue().evidence))));
+      }
+    }
+    suspects.sort(
+        Comparator.comparingDouble((Suspect suspect) -> -suspect.confidence())
+            .thenComparing(Suspect::member)
+            .thenComparing(Suspect::cause));
+    return suspects.size() > SUSPECTS ? suspects.subList(0, SUSPECTS) : suspects;
+  }
+
+  /**
+   * The odds of all other explanations. What is seen directly of two members may be true of both,
+   * so these are no rivals.
+   */
+  private double rivals(Explanation explanation, Case itself) {
+    double rivals = Math.exp(NOTHING);
+    for (Map.Entry<Explanation, Case> other : cases.entrySet()) {
+      boolean companion =
+          (other.getKey().cause == explanation.cause
+                  || (ENDS.contains(other.getKey().cause) && ENDS.contains(explanation.cause)))
+              && other.getValue().odds >= STRONG
+              && itself.odds >= STRONG;
+      if (!other.getKey().equals(explanation) && !companion) {
+        rivals += Math.exp(other.getValue().odds);
+      }
+    }
+    return rivals;
+  }
+}

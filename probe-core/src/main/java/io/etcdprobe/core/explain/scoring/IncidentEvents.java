@@ -1,0 +1,248 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The events of one incident, by the member whose sources have them and the one they are about. */
+class IncidentEvents {
+
+  private static final int MOST_MEMBERS = 20;
+
+  /** etcd gives a silent connection up after 5 s, and tries again to reach a peer as often. */
+  static final long AT_ONCE_NANOS = 10_000_000_000L;
+
+  private final List<Event> course;
+  private final Surroundings surroundings;
+  private final Map<String, List<Event>> byMember;
+  private final Map<String, List<Event>> byPeer;
+
+  /**
+   * What is known of the cluster at the time of an incident.
+   *
+   * @param members whose logs or metrics were read
+   * @param voters how many members the sources name
+   * @param neverStarted members that were added, and of which no source has a type of life
+   * @param leader the leader before; empty if unknown
+   * @param time of the incident: what came later did not cause it
+   * @param quorumLost whether too few members were left to elect a leader
+   */
+  record Surroundings(
+      List<MemberCoverage> members,
+      int voters,
+      Set<String> neverStarted,
+      String leader,
+      TimeRange time,
+      boolean quorumLost,
+      Impact impact,
+      ElectionTiming timing) {}
+
+  IncidentEvents(List<Event> course, Surroundings surroundings) {
+    this.course = course;
+    this.surroundings = surroundings;
+    this.byMember = course.stream().collect(Collectors.groupingBy(Event::member));
+    this.byPeer =
+        course.stream()
+            .filter(event -> event.type() != EventType.WARNED_OF)
+            .collect(Collectors.groupingBy(Event::peer));
+  }
+
+  List<Event> course() {
+    return course;
+  }
+
+  List<MemberCoverage> coverage() {
+    return surroundings.members;
+  }
+
+  ElectionTiming timing() {
+    return surroundings.timing;
+  }
+
+  Impact impact() {
+    return surroundings.impact;
+  }
+
+  /** Whether any source shows the leader before the incident. */
+  boolean leaderKnown() {
+    return !surroundings.leader.isEmpty();
+  }
+
+  /** What the sources show of these types. */
+  List<Event> course(EventType... types) {
+    return where(course, event -> event.is(types));
+  }
+
+  static List<Event> where(List<Event> events, Predicate<Event> condition) {
+    return events.stream().filter(condition).toList();
+  }
+
+  /** When the first of them was at the earliest; {@link Long#MAX_VALUE} if there is none. */
+  static long first(List<Event> events) {
+    return events.stream().mapToLong(Event::fromNanos).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** When the first of them was at the latest; {@link Long#MAX_VALUE} if there is none. */
+  static long firstEnd(List<Event> events) {
+    return events.stream().mapToLong(Event::toNanos).min().orElse(Long.MAX_VALUE);
+  }
+
+  /** The leader before the incident; empty if unknown. */
+  String leader() {
+    return surroundings.leader;
+  }
+
+  /** Whether a member led before the incident. */
+  boolean led(String member) {
+    return member.equals(surroundings.leader);
+  }
+
+  /** The members that are known, and those that these name most. Garbage may name thousands. */
+  Set<String> members() {
+    Set<String> members = new LinkedHashSet<>();
+    coverage().stream().limit(MOST_MEMBERS).forEach(covered -> members.add(covered.member()));
+    byPeer.entrySet().stream()
+        .filter(peer -> !peer.getKey().isEmpty())
+        .sorted(
+            Comparator.comparingInt(
+                    (Map.Entry<String, List<Event>> peer) -> -peer.getValue().size())
+                .thenComparing(Map.Entry::getKey))
+        .limit(MOST_MEMBERS)
+        .forEach(peer -> members.add(peer.getKey()));
+    return members;
+  }
+
+  /** What a member's sources show of these types. */
+  List<Event> of(String member, EventType... types) {
+    return where(all(member), event -> event.is(types));
+  }
+
+  /** What others' sources show of these types about a member. */
+  List<Event> about(String peer, EventType... types) {
+    return where(byPeer.getOrDefault(peer, List.of()), event -> event.is(types));
+  }
+
+  /** How long the worst of them took, in seconds; 0 if none has a duration. */
+  static double worst(List<Event> events) {
+    return events.stream().filter(Event::timed).mapToDouble(Event::atLeastSeconds).max().orElse(0);
+  }
+
+  /** Logs and metrics count the same events. */
+  static long count(List<Event> events) {
+    long all = events.stream().mapToLong(Event::count).sum();
+    long measured =
+        events.stream().filter(event -> event.origin().metrics()).mapToLong(Event::count).sum();
+    return Math.max(measured, all - measured);
+  }
+
+  /** Those that began before the incident was over. */
+  List<Event> inTime(List<Event> events) {
+    long end = surroundings.time.toNanos();
+    return where(events, event -> event.begunNanos() < end || event.toNanos() <= end);
+  }
+
+  static boolean around(Event event, long nanos, Event other) {
+    return other.within(event.fromNanos() - nanos, event.toNanos() + nanos);
+  }
+
+  /** Whether all peers that these are about were lost within some seconds. */
+  static boolean atOnce(List<Event> lost) {
+    LongSummaryStatistics first =
+        lost.stream()
+            .collect(Collectors.toMap(Event::peer, Event::fromNanos, Math::min))
+            .values()
+            .stream()
+            .mapToLong(Long::longValue)
+            .summaryStatistics();
+    return first.getCount() == 0 || first.getMax() - first.getMin() <= AT_ONCE_NANOS;
+  }
+
+  /** Whether the sources of several members have them. */
+  static boolean several(List<Event> events) {
+    return events.stream().map(Event::member).distinct().count() > 1;
+  }
+
+  /** Whether only the sources of this member have something of the incident. */
+  boolean onlySource(String member) {
+    return course.stream().allMatch(event -> event.member().equals(member));
+  }
+
+  /** Whether the logs of all members cover the incident. */
+  boolean allLog() {
+    long from = from();
+    return coverage().stream().allMatch(covered -> covered.logs(from));
+  }
+
+  boolean logs(String member) {
+    long from = from();
+    return covered(member, coverage -> coverage.logs(from));
+  }
+
+  boolean measured(String member) {
+    long from = from();
+    long to = to();
+    return covered(member, coverage -> coverage.measured(from, to));
+  }
+
+  /** Whether what was read of a member fulfils a condition. */
+  boolean covered(String member, Predicate<MemberCoverage> condition) {
+    return coverage().stream()
+        .anyMatch(coverage -> coverage.member().equals(member) && condition.test(coverage));
+  }
+
+  long from() {
+    return course.stream().mapToLong(Event::fromNanos).min().orElse(0);
+  }
+
+  long to() {
+    return course.stream().mapToLong(Event::toNanos).max().orElse(0);
+  }
+
+  static List<Event> logged(List<Event> events) {
+    return where(events, event -> !event.origin().metrics());
+  }
+
+  /** All that a member's sources have. */
+  List<Event> all(String member) {
+    return byMember.getOrDefault(member, List.of());
+  }
+
+  /** Whether too few members were left to elect a leader. */
+  boolean quorumLost() {
+    return surroundings.quorumLost;
+  }
+
+  /** When the incident began, since the epoch. */
+  long began() {
+    return surroundings.time.fromNanos();
+  }
+
+  /** When it ended, since the epoch. */
+  long ended() {
+    return surroundings.time.toNanos();
+  }
+
+  /** Whether a member was added, and no source has a type of life of it. */
+  boolean neverStarted(String member) {
+    return surroundings.neverStarted.contains(member);
+  }
+
+  /**
+   * Whether a member still reached some of its peers when it lost others: then its own network
+   * worked.
+   */
+  boolean keptPeers(Set<String> lost) {
+    return !lost.isEmpty() && lost.size() < surroundings.voters - 1;
+  }
+}

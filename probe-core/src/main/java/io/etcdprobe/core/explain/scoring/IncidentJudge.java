@@ -1,0 +1,371 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.UnreadMember;
+import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the incidents among the events of a cluster. An incident is a time in which the leadership
+ * was at stake, or in which members were slow or absent. Signs that are close together belong to
+ * one incident.
+ */
+public final class IncidentJudge {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  /** Elections this close together are one incident. */
+  private static final long LEADERSHIP_GAP_NANOS = 30 * SECOND;
+
+  /** A cause is felt this long before the election at most, and its line comes this much later. */
+  private static final long BEFORE_NANOS = 20 * SECOND;
+
+  private static final long AFTER_NANOS = 20 * SECOND;
+
+  private static final long LONGEST_SYNC_NANOS = 600 * SECOND;
+
+  /** Signs of slowness this close together are one incident. */
+  static final long SLOW_GAP_NANOS = 60 * SECOND;
+
+  /** Members that begin within this time are a cluster that begins. */
+  private static final long BIRTH_NANOS = 30 * SECOND;
+
+  /** Members that follow their first leader still connect to each other for a moment. */
+  private static final long SETTLED_NANOS = 2 * SECOND;
+
+  /** More than anybody reads of one incident. */
+  private static final int LONGEST_COURSE = 400;
+
+  private final ElectionTiming timing;
+  private final boolean excerpt;
+
+  /**
+   * @param timing that the cluster runs with
+   * @param excerpt whether the sources are a few lines about trouble: then mild signs count, too
+   */
+  public IncidentJudge(ElectionTiming timing, boolean excerpt) {
+    this.timing = timing;
+    this.excerpt = excerpt;
+  }
+
+  /**
+   * The incidents, the earliest first.
+   *
+   * @param store with the members' names
+   * @param members the members, and what is known of them
+   * @param others members that only these name
+   */
+  public List<Incident> judge(
+      EventStore store, List<MemberCoverage> members, List<UnreadMember> others) {
+    List<Event> events = new ArrayList<>(store.events());
+    LeadershipHistory leaders = new LeadershipHistory(events, LEADERSHIP_GAP_NANOS);
+    Set<String> neverStarted = AddedMembers.neverStarted(events, members);
+    events.removeAll(births(new EventTimeline(events), members));
+    events.removeAll(lonely(new EventTimeline(events)));
+    Set<String> voters = new HashSet<>();
+    members.forEach(member -> voters.add(member.member()));
+    others.forEach(member -> voters.add(member.name()));
+    List<LeaderOutage> outages = new LeaderOutages(events, members, voters).find();
+    EventTimeline timeline = new EventTimeline(events);
+    List<Incident> incidents = new ArrayList<>();
+    Set<Event> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+    List<Event> anchors =
+        timed(events.stream().filter(event -> event.type().ofLeadership()).toList());
+    Cluster cluster = new Cluster(leaders, members, others, voters.size(), neverStarted, outages);
+    List<TimeRange> atStake = spans(anchors, outages, LEADERSHIP_GAP_NANOS);
+    undecided(atStake, events);
+    for (TimeRange span : atStake) {
+      List<Event> course =
+          new ArrayList<>(
+              timeline.within(span.fromNanos() - BEFORE_NANOS, span.toNanos() + AFTER_NANOS));
+      // A line comes when an fdatasync ends. The longest began before the election.
+      timeline
+          .within(span.toNanos() + AFTER_NANOS + 1, span.toNanos() + LONGEST_SYNC_NANOS)
+          .stream()
+          .filter(event -> event.type() == EventType.SLOW_FDATASYNC)
+          .filter(event -> event.fromNanos() > span.toNanos() + AFTER_NANOS)
+          .filter(event -> event.begunNanos() <= span.toNanos())
+          .forEach(course::add);
+      taken.addAll(course);
+      incidents.add(incident(span, course, cluster, Impact.LEADERSHIP));
+    }
+    Map<String, List<Event>> syncs =
+        taken.stream()
+            .filter(event -> event.type() == EventType.SLOW_FDATASYNC)
+            .collect(Collectors.groupingBy(Event::member));
+    SlownessFilter signs = new SlownessFilter(events, timing, excerpt);
+    List<Event> slow =
+        timed(
+            events.stream()
+                .filter(event -> !taken.contains(event) && signs.contain(event))
+                .filter(event -> !goesOn(atStake, event) && !waitedForDisk(syncs, event))
+                .toList());
+    for (TimeRange span : spans(slow, List.of(), SLOW_GAP_NANOS)) {
+      // A snapshot that a client saves is over before the disk has written it.
+      List<Event> course =
+          timeline.within(span.fromNanos() - SLOW_GAP_NANOS, span.toNanos()).stream()
+              .filter(event -> !taken.contains(event))
+              .filter(
+                  event ->
+                      event.type() == EventType.SNAPSHOT_SAVED
+                          || event.within(span.fromNanos(), span.toNanos()))
+              .toList();
+      Incident incident = incident(span, course, cluster, Impact.SLOW);
+      if (excerpt
+          || !incident.suspects().isEmpty()
+          || course.stream().anyMatch(event -> event.type().anchors())) {
+        incidents.add(incident);
+      }
+    }
+    incidents.sort((one, other) -> Long.compare(one.time().fromNanos(), other.time().fromNanos()));
+    return incidents;
+  }
+
+  /** An election after which no source has a leader goes on for as long as they do. */
+  private static void undecided(List<TimeRange> atStake, List<Event> events) {
+    if (atStake.isEmpty()) {
+      return;
+    }
+    TimeRange last = atStake.getLast();
+    boolean campaigned =
+        events.stream()
+            .anyMatch(
+                event ->
+                    event.is(EventType.CAMPAIGN) && event.within(last.fromNanos(), last.toNanos()));
+    List<Event> later =
+        events.stream().filter(event -> event.fromNanos() >= last.fromNanos()).toList();
+    if (campaigned
+        && later.stream()
+            .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
+      later.stream()
+          .map(Event::time)
+          .filter(time -> time.toNanos() <= last.toNanos() + AFTER_NANOS)
+          .reduce(TimeRange::and)
+          .ifPresent(rest -> atStake.set(atStake.size() - 1, last.and(rest)));
+    }
+  }
+
+  /** Whether a request only went on waiting after the leadership was lost. */
+  private static boolean goesOn(List<TimeRange> atStake, Event event) {
+    return SlownessFilter.ofRequests(event)
+        && atStake.stream()
+            .anyMatch(
+                span ->
+                    event.fromNanos() > span.toNanos()
+                        && event.toNanos() < span.toNanos() + SLOW_GAP_NANOS);
+  }
+
+  /** Whether a request of a member waited for an fdatasync that is part of another incident. */
+  private static boolean waitedForDisk(Map<String, List<Event>> syncs, Event event) {
+    return SlownessFilter.ofRequests(event)
+        && syncs.getOrDefault(event.member(), List.of()).stream()
+            .anyMatch(sync -> event.within(sync.begunNanos(), sync.toNanos() + SECOND));
+  }
+
+  /** The known members, and the leaders over time. */
+  private record Cluster(
+      LeadershipHistory leaders,
+      List<MemberCoverage> members,
+      List<UnreadMember> others,
+      int voters,
+      Set<String> neverStarted,
+      List<LeaderOutage> outages) {
+
+    /** The longest time without a leader in an incident. */
+    @Nullable LeaderOutage outage(TimeRange span) {
+      return outages.stream()
+          .filter(outage -> outage.time().overlaps(span.fromNanos(), span.toNanos()))
+          .max(Comparator.comparingDouble(outage -> outage.time().nanos()))
+          .orElse(null);
+    }
+  }
+
+  /** Times that are covered by events and outages with at most this gap between them. */
+  private static List<TimeRange> spans(List<Event> anchors, List<LeaderOutage> outages, long gap) {
+    List<TimeRange> parts = new ArrayList<>();
+    for (Event anchor : anchors) {
+      // When a process that was gone before its start ended is not known so well.
+      long from = anchor.type() == EventType.STARTED ? anchor.toNanos() : anchor.fromNanos();
+      parts.add(new TimeRange(from, anchor.toNanos()));
+    }
+    outages.forEach(outage -> parts.add(outage.time()));
+    parts.sort(Comparator.comparingLong(TimeRange::fromNanos));
+    List<TimeRange> spans = new ArrayList<>();
+    for (TimeRange part : parts) {
+      TimeRange last = spans.isEmpty() ? null : spans.getLast();
+      if (last != null && part.fromNanos() - last.toNanos() <= gap) {
+        spans.set(spans.size() - 1, last.and(part));
+      } else {
+        spans.add(part);
+      }
+    }
+    return spans;
+  }
+
+  /**
+   * The events without those of metrics that a log has more exactly: metrics only show between
+   * which two scrapes it was.
+   */
+  private static List<Event> timed(List<Event> events) {
+    NavigableSet<Long> logged = new TreeSet<>();
+    events.stream()
+        .filter(event -> !event.origin().metrics())
+        .forEach(event -> logged.add(event.fromNanos()));
+    return events.stream()
+        .filter(
+            event ->
+                !event.origin().metrics()
+                    || logged.subSet(event.fromNanos(), true, event.toNanos(), true).isEmpty())
+        .toList();
+  }
+
+  /**
+   * The events of a cluster's beginning: most members start at about the same time, one is elected,
+   * and no member has an event before. That is no incident. If the first leader is lost soon, that
+   * is one.
+   */
+  private static Set<Event> births(EventTimeline timeline, List<MemberCoverage> members) {
+    Set<Event> births = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<String> begun = new HashSet<>();
+    List<Event> starts =
+        timeline.all().stream()
+            .filter(event -> event.type() == EventType.STARTED && begun.add(event.member()))
+            .toList();
+    long first =
+        members.stream()
+            .mapToLong(member -> member.time().fromNanos())
+            .filter(from -> !LineOrder.is(from))
+            .min()
+            .orElse(Long.MAX_VALUE);
+    for (TimeRange span : spans(starts, List.of(), BIRTH_NANOS)) {
+      if (first < span.fromNanos() - BIRTH_NANOS) {
+        break;
+      }
+      long started =
+          timeline.within(span.fromNanos(), span.toNanos()).stream()
+              .filter(event -> event.type() == EventType.STARTED)
+              .map(Event::member)
+              .distinct()
+              .count();
+      // Sources of another time cannot show whether its member started then.
+      long covered =
+          members.stream()
+              .filter(
+                  member ->
+                      member
+                          .time()
+                          .overlaps(span.fromNanos() - BIRTH_NANOS, span.toNanos() + BIRTH_NANOS))
+              .count();
+      if (started * 2 > covered) {
+        long elected =
+            timeline.within(span.toNanos(), span.toNanos() + BIRTH_NANOS).stream()
+                .filter(event -> event.type() == EventType.LEADER_FOUND)
+                .mapToLong(Event::toNanos)
+                .min()
+                .orElse(span.toNanos() + BIRTH_NANOS);
+        long settled =
+            timeline.within(elected, elected + SETTLED_NANOS).stream()
+                .filter(
+                    event -> event.type() == EventType.LEADER_LOST && event.fromNanos() > elected)
+                .mapToLong(event -> event.fromNanos() - 1)
+                .min()
+                .orElse(elected + SETTLED_NANOS);
+        timeline.within(span.fromNanos() - SECOND, settled).stream()
+            .filter(event -> event.toNanos() <= settled && !event.type().stated())
+            .forEach(births::add);
+      }
+    }
+    return births;
+  }
+
+  /** The elections of members that are the only voter: these are starts, and nobody was missed. */
+  private static Set<Event> lonely(EventTimeline timeline) {
+    Set<Event> lonely = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Event alone : timeline.all()) {
+      if (alone.type() == EventType.LEADS_ALONE) {
+        timeline.within(alone.fromNanos() - BIRTH_NANOS, alone.toNanos() + SECOND).stream()
+            .filter(event -> event.type().ofLeadership() && event.member().equals(alone.member()))
+            .forEach(lonely::add);
+      }
+    }
+    return lonely;
+  }
+
+  private Incident incident(TimeRange span, List<Event> course, Cluster cluster, Impact impact) {
+    LeaderOutage outage = cluster.outage(span);
+    String leader = cluster.leaders.before(span.fromNanos());
+    IncidentEvidence evidence =
+        new IncidentEvidence(
+            course,
+            new Surroundings(
+                cluster.members,
+                cluster.voters,
+                cluster.neverStarted,
+                leader,
+                span,
+                outage != null && outage.quorumLost(),
+                impact,
+                timing));
+    int elections = Math.max(elections(course, false), elections(course, true));
+    List<Suspect> suspects = new CauseScorer(evidence).suspects();
+    List<Event> shown = mostTelling(course);
+    return new Incident(
+        span,
+        impact,
+        elections,
+        suspects,
+        new MissingSources(cluster.members, cluster.others, evidence.from(), evidence.to())
+            .of(suspects, outage, course, leader),
+        outage,
+        shown.stream().map(Event::summed).toList(),
+        course.size() - shown.size(),
+        List.of());
+  }
+
+  /** As much of the course as may be shown, in order of time. */
+  private static List<Event> mostTelling(List<Event> all) {
+    List<Event> leadership = all.stream().filter(event -> event.type().ofLeadership()).toList();
+    Set<Event> vague = new HashSet<>(leadership);
+    timed(leadership).forEach(vague::remove);
+    List<Event> course = all.stream().filter(event -> !vague.contains(event)).toList();
+    if (course.size() <= LONGEST_COURSE) {
+      return course;
+    }
+    Set<Event> kept =
+        course.stream()
+            .sorted(Comparator.comparing(Event::type, EventType.MOST_TELLING))
+            .limit(LONGEST_COURSE)
+            .collect(Collectors.toSet());
+    return course.stream().filter(kept::contains).toList();
+  }
+
+  /** The elections, by the logs or by the metrics: both have the same ones. */
+  private static int elections(List<Event> course, boolean metrics) {
+    return (int)
+        course.stream()
+            .filter(event -> event.type() == EventType.BECAME_LEADER)
+            .filter(event -> event.origin().metrics() == metrics)
+            .count();
+  }
+}

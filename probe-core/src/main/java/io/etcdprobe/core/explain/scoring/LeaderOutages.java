@@ -1,0 +1,200 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the times without a leader in the logs of the members.
+ *
+ * @param events in the order of their beginnings
+ * @param voters the names of all members that the sources name
+ */
+record LeaderOutages(List<Event> events, List<MemberCoverage> members, Set<String> voters) {
+
+  /** Members notice within this time that their leader is gone; clocks may differ a little. */
+  private static final long TOGETHER_NANOS = 10_000_000_000L;
+
+  /** A leader that is elected at once was never missed. */
+  private static final long QUORUM_MISSED_NANOS = 2_000_000_000L;
+
+  /** More members than a cluster has come from garbage. */
+  private static final int MOST_VOTERS = 9;
+
+  /** A time in which one member had no leader. */
+  private record Loss(String member, String leader, long from, long to, boolean ended) {}
+
+  /** The outages, the earliest first. */
+  List<LeaderOutage> find() {
+    List<Loss> losses = losses();
+    List<Loss> common = losses.stream().filter(loss -> !alone(loss, losses)).toList();
+    List<LeaderOutage> outages = new ArrayList<>();
+    List<Loss> group = new ArrayList<>();
+    long end = Long.MIN_VALUE;
+    for (Loss loss : common) {
+      if (!group.isEmpty() && loss.from > end) {
+        outages.add(outage(group));
+        group.clear();
+        end = Long.MIN_VALUE;
+      }
+      group.add(loss);
+      end = Math.max(end, loss.to);
+    }
+    if (!group.isEmpty()) {
+      outages.add(outage(group));
+    }
+    return outages;
+  }
+
+  /** Lines that have seconds only are in the order of the file. */
+  private List<Loss> losses() {
+    List<Event> ordered =
+        events.stream()
+            .filter(event -> !event.origin().metrics())
+            .sorted(
+                Comparator.comparingLong(Event::fromNanos)
+                    .thenComparing(event -> event.origin().source())
+                    .thenComparing(event -> event.origin().line()))
+            .toList();
+    List<Loss> losses = new ArrayList<>();
+    Map<String, Event> open = new HashMap<>();
+    for (Event event : ordered) {
+      switch (event.type()) {
+        case LEADER_LOST, QUORUM_INACTIVE, HIGHER_TERM -> open.putIfAbsent(event.member(), event);
+        case LEADER_FOUND, BECAME_LEADER -> {
+          Event lost = open.remove(event.member());
+          if (lost != null) {
+            losses.add(loss(lost, event.fromNanos(), true));
+          }
+        }
+        default -> {
+          // not about a leader
+        }
+      }
+    }
+    open.forEach((member, lost) -> losses.add(loss(lost, last(member, lost), false)));
+    losses.sort(Comparator.comparingLong(Loss::from));
+    return losses;
+  }
+
+  private static Loss loss(Event lost, long to, boolean ended) {
+    boolean itself = lost.type() != EventType.LEADER_LOST;
+    return new Loss(
+        lost.member(), itself ? lost.member() : lost.peer(), lost.fromNanos(), to, ended);
+  }
+
+  private long last(String member, Event lost) {
+    return events.stream()
+        .filter(event -> event.member().equals(member))
+        .mapToLong(Event::toNanos)
+        .max()
+        .orElse(lost.toNanos());
+  }
+
+  /** Whether another member, whose log covers that time, went on with the same leader. */
+  private boolean alone(Loss loss, List<Loss> losses) {
+    return members.stream()
+        .filter(other -> !other.member().equals(loss.member))
+        .filter(other -> !other.member().equals(loss.leader))
+        .filter(other -> other.logs(loss.from) && other.logsAfter(loss.from))
+        .filter(other -> !ended(other.member(), loss))
+        .anyMatch(
+            other ->
+                losses.stream()
+                    .noneMatch(
+                        its ->
+                            its.member.equals(other.member())
+                                && its.from <= loss.to + TOGETHER_NANOS
+                                && its.to >= loss.from - TOGETHER_NANOS));
+  }
+
+  /** Whether a member's process ended before that time or in it: it had no leader, either. */
+  private boolean ended(String member, Loss loss) {
+    return events.stream()
+        .filter(event -> event.within(loss.from - TOGETHER_NANOS, loss.to))
+        .anyMatch(
+            event ->
+                switch (event.type()) {
+                  case STOPPED, DIED, OUT_OF_MEMORY, STARTED -> event.member().equals(member);
+                  case REFUSED, CONNECTION_CLOSED -> event.peer().equals(member);
+                  default -> false;
+                });
+  }
+
+  private LeaderOutage outage(List<Loss> group) {
+    Loss first = group.getFirst();
+    Loss named =
+        group.stream()
+            .filter(loss -> !loss.leader.isEmpty() && !loss.leader.equals(loss.member))
+            .findFirst()
+            .orElse(first);
+    boolean ended = group.stream().anyMatch(Loss::ended);
+    long to =
+        ended
+            ? group.stream().filter(Loss::ended).mapToLong(Loss::to).min().orElse(first.to)
+            : group.stream().mapToLong(Loss::to).max().orElse(first.to);
+    boolean silent =
+        !named.leader.isEmpty()
+            && !named.leader.equals(named.member)
+            && members.stream()
+                .noneMatch(
+                    member ->
+                        member.member().equals(named.leader)
+                            && (member.logs(named.from) || member.measured(named.from, to)));
+    List<String> out =
+        group.stream()
+            .filter(loss -> to - first.from >= QUORUM_MISSED_NANOS)
+            .map(loss -> out(loss, to))
+            .filter(lost -> !lost.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    return new LeaderOutage(
+        new TimeRange(first.from, to),
+        ended,
+        named.member,
+        named.leader.isEmpty() ? null : named.leader,
+        silent,
+        voters.size(),
+        out);
+  }
+
+  /**
+   * The members that one had lost, if none of the parts into which the cluster fell had a quorum.
+   * Members that were refused run nowhere; others may go on among themselves.
+   */
+  private List<String> out(Loss loss, long to) {
+    Set<String> lost = new LinkedHashSet<>();
+    Set<String> down = new LinkedHashSet<>();
+    for (Event event : events) {
+      if (event.member().equals(loss.member)
+          && event.within(loss.from - TOGETHER_NANOS, Math.min(to, loss.from + TOGETHER_NANOS))) {
+        switch (event.type()) {
+          case STREAM_LOST, PEER_INACTIVE, UNREACHABLE -> lost.add(event.peer());
+          case REFUSED, CONNECTION_CLOSED -> {
+            lost.add(event.peer());
+            down.add(event.peer());
+          }
+          default -> {
+            // not about a connection
+          }
+        }
+      }
+    }
+    int quorum = voters.size() / 2 + 1;
+    boolean gone =
+        voters.size() > 2
+            && voters.size() <= MOST_VOTERS
+            && voters.size() - lost.size() < quorum
+            && lost.size() - down.size() < quorum;
+    return gone ? List.copyOf(lost) : List.of();
+  }
+}

@@ -1,0 +1,66 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import java.util.Comparator;
+import java.util.List;
+
+/** The leaders one after the other, as far as the sources show them. */
+final class LeadershipHistory {
+
+  /** In the order in which it was known. */
+  private final List<Event> told;
+
+  /** The leader after each of them. */
+  private final String[] after;
+
+  private final long gapNanos;
+
+  /**
+   * @param gapNanos how long after its beginning the lines of an incident come
+   */
+  LeadershipHistory(List<Event> events, long gapNanos) {
+    this.gapNanos = gapNanos;
+    this.told =
+        events.stream()
+            .filter(event -> event.type().ofLeadership() || event.type() == EventType.LEADER_FOUND)
+            .sorted(
+                Comparator.comparingLong(Event::toNanos)
+                    .thenComparing(Event::type, EventType.MOST_TELLING))
+            .toList();
+    this.after = new String[told.size()];
+    String leader = "";
+    for (int i = 0; i < after.length; i++) {
+      Event event = told.get(i);
+      leader =
+          switch (event.type()) {
+            case BECAME_LEADER -> event.member();
+            case LEADER_FOUND -> event.peer();
+            default -> leader;
+          };
+      after[i] = leader;
+    }
+  }
+
+  /** The member that led when an incident began; empty if unknown. */
+  String before(long at) {
+    int next = EventTimeline.first(after.length, index -> told.get(index).toNanos() >= at);
+    int first = next;
+    while (first < after.length && !told.get(first).type().ofLeadership()) {
+      first++;
+    }
+    String leader = first == 0 ? "" : after[first - 1];
+    return leader.isEmpty() ? lost(next, at) : leader;
+  }
+
+  /** The leader that the members lost, by the lines of the incident. */
+  private String lost(int next, long at) {
+    for (int i = next; i < after.length && told.get(i).fromNanos() <= at + gapNanos; i++) {
+      Event event = told.get(i);
+      if (event.type() == EventType.LEADER_LOST && !event.peer().isEmpty()) {
+        return event.peer();
+      }
+    }
+    return "";
+  }
+}

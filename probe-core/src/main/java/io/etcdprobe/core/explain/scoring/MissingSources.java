@@ -1,0 +1,174 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.UnreadMember;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which logs and metrics would make the answer to an incident surer.
+ *
+ * @param from when the incident began, with what led to it
+ */
+record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
+
+  private static final String PLACES =
+      ": journalctl -u etcd, files below /var/log/pods, or journalctl -u k3s or -u rke2-server";
+
+  /** Where no line names it. */
+  private static final String THE_LEADER = "the leader";
+
+  /** Nobody fetches more logs at once. */
+  private static final int MOST_LOGS = 2;
+
+  /** Of suspects whose confidences differ by less, none is likelier. */
+  private static final double ALIKE = 0.01;
+
+  /** What metrics distinguish. Other causes are stated, and no figure makes them surer. */
+  private static final Set<Cause> SLOWNESS =
+      Collections.unmodifiableSet(
+          EnumSet.of(
+              Cause.DISK_SLOW,
+              Cause.DISK_STALL,
+              Cause.CPU_STARVED,
+              Cause.NETWORK_SLOW,
+              Cause.NETWORK_LOSS,
+              Cause.NETWORK_PARTITION,
+              Cause.MEMBER_DOWN,
+              Cause.MAINTENANCE,
+              Cause.OVERLOAD));
+
+  /**
+   * For people, the most wanted first.
+   *
+   * @param course what happened
+   * @param leader the leader before; empty if unknown
+   */
+  List<String> of(
+      List<Suspect> suspects, @Nullable LeaderOutage outage, List<Event> course, String leader) {
+    Suspect first = suspects.isEmpty() ? null : suspects.getFirst();
+    boolean named = first != null && first.confidence() >= Incident.NAMED;
+    boolean sure = first != null && first.confidence() >= Incident.SURE;
+    if (!sure && outage != null && outage.silent() && outage.leader() != null) {
+      return List.of(logOf(outage.leader()));
+    }
+    if (!sure && first != null && unread(first.member())) {
+      return suspects.stream()
+          .filter(suspect -> first.confidence() - suspect.confidence() < ALIKE)
+          .map(Suspect::member)
+          .filter(this::unread)
+          .distinct()
+          .limit(MOST_LOGS)
+          .map(this::logOf)
+          .toList();
+    }
+    List<String> missing = new ArrayList<>();
+    if (!named) {
+      concerned(course, leader).stream()
+          .filter(this::unread)
+          .limit(MOST_LOGS)
+          .forEach(member -> missing.add(logOf(member)));
+      if (missing.isEmpty()
+          && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
+        missing.add("the first lines after its start: they name the members that it waits for");
+      }
+      if (course.stream().anyMatch(event -> event.is(EventType.CONTAINER_KILLED))) {
+        missing.add("the name of the killed container: docker ps -a --no-trunc, or crictl ps -a");
+      }
+    }
+    if (first != null && !SLOWNESS.contains(first.cause())) {
+      return missing;
+    }
+    add(
+        missing,
+        "logs or metrics of % from that time",
+        member -> !member.logs(from, to) && !member.measured(from, to));
+    if (!sure) {
+      add(
+          missing,
+          "metrics of %: they distinguish slow disks from missing processors",
+          member -> !member.measured(from, to));
+      add(
+          missing,
+          "logs of %: they show when each thing happened",
+          member -> !member.logs(from, to));
+    }
+    return missing;
+  }
+
+  /** The leader for which others waited, and members that were missed or stood for election. */
+  private Set<String> concerned(List<Event> course, String leader) {
+    SequencedSet<String> concerned = new LinkedHashSet<>();
+    // Only a leader sends heartbeats.
+    boolean leaderRead = course.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
+    for (Event event : course) {
+      switch (event.type()) {
+        case SLOW_READ_INDEX, SLOW_REQUEST -> {
+          if (leader.isEmpty() && members.size() == 1 && !leaderRead) {
+            concerned.add(THE_LEADER);
+          } else if (event.type() == EventType.SLOW_READ_INDEX && !event.member().equals(leader)) {
+            concerned.addFirst(leader);
+          }
+        }
+        case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_OUT, UNKNOWN_PEER ->
+            concerned.add(event.peer());
+        default -> {
+          // is about nobody else
+        }
+      }
+    }
+    if (course.stream().anyMatch(event -> event.is(EventType.CAMPAIGN))
+        && course.stream()
+            .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
+      // Those whose votes it did not get. There is no leader to ask.
+      others.forEach(other -> concerned.add(other.name()));
+      if (concerned.remove(THE_LEADER) && others.isEmpty()) {
+        concerned.add("another member");
+      }
+    }
+    concerned.remove("");
+    return concerned;
+  }
+
+  private boolean unread(String member) {
+    return !member.equals(Finding.CLUSTER)
+        && members.stream().noneMatch(known -> known.member().equals(member));
+  }
+
+  private String logOf(String member) {
+    String place =
+        others.stream()
+            .filter(other -> other.name().equals(member))
+            .map(UnreadMember::place)
+            .findFirst()
+            .orElse(member);
+    return "the log of " + place + " of that minute" + PLACES;
+  }
+
+  /** Adds a sentence with the names of the members that lack something, if any do. */
+  private void add(List<String> missing, String sentence, Predicate<MemberCoverage> lacks) {
+    String names =
+        members.stream()
+            .filter(lacks)
+            .map(MemberCoverage::member)
+            .collect(Collectors.joining(", "));
+    if (!names.isEmpty()) {
+      missing.add(sentence.replace("%", names));
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.scoring.StatedCauses.Taker;
+import io.etcdprobe.core.finding.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Weighs what speaks for a cut, slow or lossy network path of a member. */
+record PathCauses(IncidentEvidence incident, Taker taker) {
+
+  /** How a member loses a peer. */
+  private static final EventType[] LOST = {
+    EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.UNREACHABLE
+  };
+
+  private static final double STRONG = 4;
+  private static final double MEDIUM = 2;
+  private static final double WEAK = 1;
+
+  /** Adds what the lines of an incident show of the paths between the members. */
+  static void weigh(IncidentEvidence incident, Taker taker) {
+    PathCauses causes = new PathCauses(incident, taker);
+    incident.members().forEach(causes::path);
+  }
+
+  private void path(String member) {
+    if (!incident.ended(member) && incident.unaware(member).isEmpty()) {
+      cut(member);
+    }
+    taker.add(member, Cause.NETWORK_SLOW, WEAK, incident.about(member, EventType.QUEUE_FULL));
+    List<Event> slow =
+        IncidentEvents.where(
+            incident.course(EventType.SLOW_ROUND_TRIP),
+            event -> event.member().equals(member) || event.peer().equals(member));
+    Set<String> pairs =
+        slow.stream()
+            .map(event -> event.member().equals(member) ? event.peer() : event.member())
+            .collect(Collectors.toSet());
+    // Once after a time without answers they are its consequence; again and again they are the
+    // path.
+    boolean lasting = slow.stream().mapToLong(Event::fromNanos).distinct().count() > 4;
+    taker.add(member, Cause.NETWORK_SLOW, (lasting ? MEDIUM : WEAK / 2) * pairs.size(), slow);
+  }
+
+  /** Whether it and the others did not reach each other, while its process ran. */
+  private void cut(String member) {
+    List<Event> lostBy =
+        IncidentEvents.where(
+            incident.whileItRan(member, incident.about(member, LOST)),
+            event -> !incident.ended(event.member()));
+    List<Event> loses =
+        IncidentEvents.where(
+            incident.whileItRan(member, incident.of(member, LOST)),
+            event ->
+                !incident.ended(event.peer())
+                    // A peer that closes or refuses a connection is reached.
+                    && incident
+                        .about(
+                            event.peer(),
+                            EventType.REMOVED,
+                            EventType.CONNECTION_CLOSED,
+                            EventType.REFUSED)
+                        .isEmpty());
+    Set<String> by = lostBy.stream().map(Event::member).collect(Collectors.toSet());
+    Set<String> lost = loses.stream().map(Event::peer).collect(Collectors.toSet());
+    List<Event> evidence = new ArrayList<>(lostBy);
+    // A member that loses one peer after the other, or keeps some, has a network.
+    boolean atOnce = IncidentEvidence.atOnce(loses);
+    boolean counts = atOnce && (!by.isEmpty() || !incident.keptPeers(lost));
+    evidence.addAll(counts ? loses : List.of());
+    boolean alone = othersMayBeDown(member, lost);
+    int sides = by.size() + (alone ? 1 : counts ? lost.size() : 0);
+    boolean together = sides > 2 && incident.othersAreTogether(member);
+    // Whoever loses several peers at once, and none of them is down, has lost its own network.
+    boolean ownPath =
+        counts && by.isEmpty() && lost.size() > 1 && incident.onlySource(member) && !alone;
+    taker.add(
+        member,
+        Cause.NETWORK_PARTITION,
+        WEAK * sides + (together ? MEDIUM : ownPath ? WEAK : 0),
+        evidence);
+    taker.add(member, Cause.NETWORK_PARTITION, WEAK, incident.silent(member));
+    taker.add(member, Cause.NETWORK_PARTITION, MEDIUM, incident.readLate(member));
+    List<Event> held = incident.about(member, EventType.LATE_MESSAGE);
+    taker.add(member, Cause.NETWORK_PARTITION, incident.held(member) ? STRONG : 0, held);
+    if (incident.quorumRan() && !alone) {
+      leaderless(member, by.isEmpty() && lost.isEmpty(), incident.keptPeers(lost));
+    }
+  }
+
+  /**
+   * Whether a member that finds no leader may have peers that are down: nothing else was read, and
+   * it had no connection that it could lose.
+   *
+   * @param lost the peers that it did not reach
+   */
+  private boolean othersMayBeDown(String member, Set<String> lost) {
+    boolean neverHadLeader = incident.coverage().size() == 1 && !incident.leaderKnown();
+    return (!lost.isEmpty() || neverHadLeader)
+        && incident.onlySource(member)
+        && incident.of(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE).isEmpty()
+        && !incident.of(member, EventType.CAMPAIGN, EventType.NOT_PUBLISHED).isEmpty();
+  }
+
+  /**
+   * A leader that reaches too few steps down; a member that reaches no leader campaigns, and nobody
+   * answers. Where every connection stands, the path loses or delays, and is not cut.
+   *
+   * @param connected whether no connection was lost
+   * @param keptPeers whether some were: then the others may have been silent as well
+   */
+  private void leaderless(String member, boolean connected, boolean keptPeers) {
+    List<Event> campaigns = incident.of(member, EventType.CAMPAIGN);
+    boolean won = !incident.of(member, EventType.BECAME_LEADER).isEmpty();
+    boolean alsoOthers =
+        incident.course(EventType.CAMPAIGN).stream()
+            .anyMatch(event -> !event.member().equals(member) && event.count() > 1);
+    boolean unheard = IncidentEvidence.count(campaigns) >= 3 && !won && !alsoOthers;
+    taker.add(member, Cause.NETWORK_PARTITION, unheard ? STRONG : 0, campaigns);
+    List<Event> inactive =
+        incident.led(member) ? incident.of(member, EventType.QUORUM_INACTIVE) : List.of();
+    // Once in a while this happens on busy machines, too.
+    boolean lossy = connected && !unheard && incident.allLog();
+    taker.add(
+        member,
+        lossy ? Cause.NETWORK_LOSS : Cause.NETWORK_PARTITION,
+        keptPeers ? WEAK : lossy && IncidentEvidence.count(inactive) < 2 ? MEDIUM : STRONG,
+        inactive);
+    List<Event> leaderless = incident.of(member, EventType.NO_LEADER);
+    // The last one of three has no leader either.
+    boolean onlyIt =
+        leaderless.size() == incident.course(EventType.NO_LEADER).size()
+            && incident.members().stream()
+                .anyMatch(
+                    other ->
+                        !other.equals(member)
+                            && (incident.measured(other) || incident.logs(other)));
+    taker.add(member, Cause.NETWORK_PARTITION, onlyIt ? STRONG : 0, leaderless);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Groups events into incidents and ranks the causes of each incident. The entry point is {@link
+ * io.etcdprobe.core.explain.scoring.IncidentJudge}.
+ */
+@NullMarked
+package io.etcdprobe.core.explain.scoring;
+
+import org.jspecify.annotations.NullMarked;

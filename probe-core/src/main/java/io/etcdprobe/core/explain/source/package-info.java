@@ -1,8 +1,0 @@
-/**
- * What {@code explain} has read: files and other sources, their lines, and the members that these
- * name.
- */
-@NullMarked
-package io.etcdprobe.core.explain.source;
-
-import org.jspecify.annotations.NullMarked;

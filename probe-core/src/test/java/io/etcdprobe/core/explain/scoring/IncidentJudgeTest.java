@@ -1,0 +1,470 @@
+package io.etcdprobe.core.explain.scoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.Incident.Impact;
+import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Cause;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class IncidentJudgeTest {
+
+  /** The leader a stalls for 1.5 s; b is elected. */
+  private static Story stalledLeader() {
+    return Story.of("a", "b", "c")
+        .then(-60, "b", EventType.LEADER_FOUND, "a")
+        .then(10.0, "b", EventType.LEADER_LOST, "a")
+        .then(10.1, "b", EventType.CAMPAIGN)
+        .then(10.2, "b", EventType.BECAME_LEADER)
+        .then(10.3, "c", EventType.LEADER_FOUND, "b")
+        .then(10.5, "a", EventType.SLOW_FDATASYNC, "", 1.5)
+        .then(10.5, "a", EventType.LATE_HEARTBEAT, "b", 1.4);
+  }
+
+  private static Incident only(Story story) {
+    List<Incident> incidents = story.judged();
+    assertThat(incidents).hasSize(1);
+    return incidents.getFirst();
+  }
+
+  @Test
+  void shouldNameTheLeaderWhoseDiskStalled() {
+    Incident incident = only(stalledLeader());
+
+    Culprit culprit = incident.culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo("a");
+    assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(culprit.confidence()).isGreaterThan(Incident.SURE);
+    assertThat(culprit.evidence())
+        .anySatisfy(trace -> assertThat(trace.type()).isEqualTo(EventType.SLOW_FDATASYNC));
+    assertThat(incident.impact()).isEqualTo(Impact.LEADERSHIP);
+    assertThat(incident.elections()).isEqualTo(1);
+  }
+
+  /** The member had sent all of it before the disk stalled that the client wrote it to. */
+  @Test
+  void shouldNameASnapshotOnlyIfTheDiskStalledSoonAfterIt() {
+    assertThat(savedAt(5).cause()).isEqualTo(Cause.MAINTENANCE);
+    assertThat(savedAt(5).evidence())
+        .extracting(Event::type)
+        .contains(EventType.SNAPSHOT_SAVED, EventType.SLOW_FDATASYNC);
+    assertThat(savedAt(-600).cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(savedAt(12).cause()).as("it had begun to stall").isEqualTo(Cause.DISK_STALL);
+  }
+
+  private static Culprit savedAt(double second) {
+    return only(Story.of("a")
+            .then(second, "a", EventType.SNAPSHOT_SAVED)
+            .then(second + 1.5, "a", EventType.SNAPSHOT_SAVED)
+            .then(17, "a", EventType.SLOW_FDATASYNC, "", 9.5))
+        .culprit()
+        .orElseThrow();
+  }
+
+  @Test
+  void shouldNotBlameAFollowersDiskForALostLeadership() {
+    Incident incident =
+        only(
+            Story.of("a", "b", "c")
+                .then(-60, "b", EventType.LEADER_FOUND, "a")
+                .then(10.0, "c", EventType.LEADER_LOST, "a")
+                .then(10.1, "c", EventType.CAMPAIGN)
+                .then(10.2, "c", EventType.BECAME_LEADER)
+                .then(10.1, "b", EventType.SLOW_FDATASYNC, "", 2.5));
+
+    assertThat(incident.culprit().map(Culprit::member)).isNotEqualTo(Optional.of("b"));
+    assertThat(incident.suspects())
+        .filteredOn(suspect -> suspect.member().equals("b"))
+        .allSatisfy(suspect -> assertThat(suspect.confidence()).isLessThan(0.3));
+  }
+
+  @Test
+  void shouldNameNobodyForAnElectionThatNothingExplains() {
+    Incident incident =
+        only(
+            Story.of("a", "b", "c")
+                .then(10.1, "b", EventType.CAMPAIGN)
+                .then(10.2, "b", EventType.BECAME_LEADER)
+                .then(10.3, "c", EventType.LEADER_FOUND, "b"));
+
+    assertThat(incident.culprit()).isEmpty();
+    assertThat(incident.missing()).isNotEmpty();
+  }
+
+  @Test
+  void shouldNotTakeTheBeginningOfAClusterForAnIncident() {
+    Story story = new Story();
+    for (String member : List.of("a", "b", "c")) {
+      story.then(0, member, EventType.STARTED);
+    }
+    story
+        .then(1.1, "a", EventType.CAMPAIGN)
+        .then(1.2, "a", EventType.BECAME_LEADER)
+        .then(1.3, "b", EventType.LEADER_FOUND, "a");
+
+    assertThat(story.judged()).isEmpty();
+  }
+
+  /** Some lines of etcd 3.4 have seconds only: what they tell happened within a second. */
+  @Test
+  void shouldNotTakeABeginningThatIsKnownToTheSecondForAnIncident() {
+    Story story =
+        Story.since(0, "a", "b", "c")
+            .within(0, 1, "a", EventType.STARTED)
+            .then(0.2, "b", EventType.STARTED)
+            .then(0.4, "c", EventType.STARTED)
+            .within(0, 1, "a", EventType.BECAME_LEADER)
+            .within(0, 1, "b", EventType.LEADER_FOUND, "a")
+            .within(0, 1, "c", EventType.LEADER_FOUND, "a");
+
+    assertThat(story.judged()).isEmpty();
+  }
+
+  @Test
+  void shouldSeeThatAClustersFirstLeaderWasLostSoon() {
+    Story story = new Story();
+    for (String member : List.of("a", "b", "c")) {
+      story.then(0, member, EventType.STARTED);
+    }
+    story
+        .then(1.2, "a", EventType.BECAME_LEADER)
+        .then(1.3, "b", EventType.LEADER_FOUND, "a")
+        .then(3.1, "b", EventType.LEADER_LOST, "a")
+        .then(3.2, "b", EventType.BECAME_LEADER);
+
+    assertThat(only(story).elections()).isEqualTo(1);
+  }
+
+  /** As a play of a leader's pause looks. The complaints on both sides fit a broken path, too. */
+  @Test
+  void shouldNotTakeALeaderThatStoodStillForOneThatWasCutOff() {
+    Story missed =
+        Story.of("a", "b", "c")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(11.4, "b", EventType.LEADER_LOST, "a")
+            .then(11.4, "b", EventType.CAMPAIGN)
+            .then(11.5, "b", EventType.BECAME_LEADER)
+            .then(13.2, "b", EventType.UNREACHABLE, "a")
+            .then(13.3, "c", EventType.UNREACHABLE, "a")
+            .then(14, "a", EventType.UNREACHABLE, "b")
+            .then(14, "a", EventType.UNREACHABLE, "c");
+
+    missed.then(14, "a", EventType.LATE_HEARTBEAT, "b", 4);
+
+    assertThat(only(missed).culprit().orElseThrow().member()).isEqualTo("a");
+    assertThat(only(missed).culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
+  }
+
+  /**
+   * The leader a is replaced at 9.3 s.
+   *
+   * @param noticed when a learned of it
+   * @param synced when an fdatasync of a ended
+   */
+  private static Story replaced(double noticed, double synced, double seconds) {
+    return Story.of("a", "b", "c")
+        .then(-60, "b", EventType.LEADER_FOUND, "a")
+        .then(9.2, "b", EventType.LEADER_LOST, "a")
+        .then(9.2, "b", EventType.CAMPAIGN)
+        .then(9.3, "b", EventType.BECAME_LEADER)
+        .then(noticed, "a", EventType.LEADER_FOUND, "b")
+        .then(synced, "a", EventType.SLOW_FDATASYNC, "", seconds);
+  }
+
+  /** As plays look: in all of them an fdatasync of the leader was under way for long. */
+  @Test
+  void shouldTellALeaderThatStoodStillWhileItWroteFromOneWhoseDiskHung() {
+    assertThat(cause(replaced(11.2, 11.1, 3))).isEqualTo(Cause.CPU_STARVED);
+    assertThat(cause(replaced(9.9, 9.9, 1.8))).isEqualTo(Cause.CPU_STARVED);
+    assertThat(cause(replaced(9.31, 11.1, 3))).isEqualTo(Cause.DISK_STALL);
+    assertThat(cause(replaced(9.31, 9.32, 1.2))).isEqualTo(Cause.DISK_STALL);
+  }
+
+  private static Cause cause(Story story) {
+    Culprit culprit = only(story).culprit().orElseThrow();
+    assertThat(culprit.member()).isEqualTo("a");
+    return culprit.cause();
+  }
+
+  /** A log that begins after the election does not tell when the leader learned of it. */
+  @Test
+  void shouldNotTakeALogThatBeginsLaterForAStandstill() {
+    Story story =
+        Story.since(-3600, "b", "c")
+            .and(10, "a")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(9.2, "b", EventType.LEADER_LOST, "a")
+            .then(9.3, "b", EventType.BECAME_LEADER)
+            .then(25, "a", EventType.LEADER_FOUND, "b");
+
+    assertThat(only(story).culprit()).isEmpty();
+  }
+
+  /** As two plays of a follower's pause and of its cut look, but for the times. */
+  @Test
+  void shouldTellAMemberThatStoodStillFromOneThatWasCutOff() {
+    Story paused =
+        Story.of("a", "b", "c")
+            .then(5, "a", EventType.STREAM_LOST, "c")
+            .then(5, "b", EventType.STREAM_LOST, "c")
+            .then(7, "c", EventType.STREAM_LOST, "a")
+            .then(7, "c", EventType.STREAM_LOST, "b");
+    Story cut =
+        Story.of("a", "b", "c")
+            .then(5, "a", EventType.STREAM_LOST, "c")
+            .then(5, "b", EventType.STREAM_LOST, "c")
+            .then(5.1, "c", EventType.STREAM_LOST, "a")
+            .then(5.1, "c", EventType.STREAM_LOST, "b");
+
+    assertThat(only(paused).culprit().orElseThrow().member()).isEqualTo("c");
+    assertThat(only(paused).culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(only(cut).culprit().orElseThrow().member()).isEqualTo("c");
+    assertThat(only(cut).culprit().orElseThrow().cause()).isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
+  void shouldNotTakeAMemberWhoseLogBreaksOffForOneThatStoodStill() {
+    Story powerless =
+        Story.of("a", "b")
+            .until(-2, "c")
+            .then(5, "a", EventType.STREAM_LOST, "c")
+            .then(5, "b", EventType.STREAM_LOST, "c");
+
+    assertThat(only(powerless).culprit().orElseThrow().member()).isEqualTo("c");
+    assertThat(only(powerless).culprit().orElseThrow().cause()).isEqualTo(Cause.MEMBER_DOWN);
+  }
+
+  /** A log of the day before tells nothing of how the member was lost. */
+  @Test
+  void shouldAskForTheLogThatEndsLongBefore() {
+    Story story =
+        Story.of("a", "b")
+            .until(-3500, "c")
+            .then(600, "a", EventType.STREAM_LOST, "c")
+            .then(600, "b", EventType.STREAM_LOST, "c");
+
+    assertThat(only(story).missing()).contains("logs or metrics of c from that time");
+  }
+
+  @Test
+  void shouldBlameTheSenderWhoseRequestsAllOthersReadLate() {
+    Incident incident =
+        only(
+            Story.of("a", "b", "c")
+                .then(10, "a", EventType.LEADER_LOST, "c")
+                .then(10, "a", EventType.CAMPAIGN)
+                .then(11, "b", EventType.LATE_MESSAGE, "a", 20)
+                .then(11, "c", EventType.LATE_MESSAGE, "a", 20));
+
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("a");
+    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
+  void shouldNameTheMemberThatEndedAndNotThoseWhoMissedIt() {
+    Incident incident =
+        only(
+            Story.of("a", "b", "c")
+                .then(-60, "b", EventType.LEADER_FOUND, "a")
+                .then(9.9, "a", EventType.DIED)
+                .then(10, "b", EventType.STREAM_LOST, "a")
+                .then(10, "c", EventType.STREAM_LOST, "a")
+                .then(11.4, "b", EventType.LEADER_LOST, "a")
+                .then(11.4, "b", EventType.CAMPAIGN)
+                .then(11.5, "b", EventType.BECAME_LEADER)
+                .then(15, "b", EventType.REFUSED, "a"));
+
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("a");
+    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CRASHED);
+  }
+
+  @Test
+  void shouldNameTheMemberThatIsCutOff() {
+    Story story =
+        Story.of("a", "b", "c")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(15, "b", EventType.STREAM_LOST, "c")
+            .then(15, "a", EventType.STREAM_LOST, "c")
+            .then(15, "c", EventType.STREAM_LOST, "a")
+            .then(15, "c", EventType.STREAM_LOST, "b");
+    for (int second = 12; second < 40; second += 2) {
+      story.then(second, "c", EventType.CAMPAIGN);
+    }
+
+    Culprit culprit = only(story).culprit().orElseThrow();
+
+    assertThat(culprit.member()).isEqualTo("c");
+    assertThat(culprit.cause()).isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
+  void shouldBelieveAWatchThatWarnedAtThatTime() {
+    Incident incident =
+        only(
+            Story.of("a", "b", "c")
+                .then(10, "a", EventType.WARNED_OF, Cause.CPU_STARVED.key())
+                .then(10.2, "b", EventType.BECAME_LEADER));
+
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("a");
+    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
+  }
+
+  /** A watch that records reports each 10 s while something is wrong. */
+  @Test
+  void shouldBelieveAWatchThatWarnedForAnHour() {
+    Story story =
+        Story.of("a", "b", "c").then(-10, "b", EventType.WARNED_OF, Cause.DISK_STALL.key());
+    for (int second = 0; second < 3600; second += 10) {
+      story.then(second, "a", EventType.WARNED_OF, Cause.CPU_STARVED.key());
+    }
+
+    Culprit culprit = only(story).culprit().orElseThrow();
+
+    assertThat(culprit.member()).isEqualTo("a");
+    assertThat(culprit.cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(culprit.evidence()).singleElement().extracting(Event::count).isEqualTo(360L);
+  }
+
+  @Test
+  void shouldKeepIncidentsApartThatAreMinutesApart() {
+    Story story = stalledLeader();
+    story
+        .then(600, "b", EventType.SLOW_FDATASYNC, "", 2)
+        .then(600, "c", EventType.LEADER_LOST, "b")
+        .then(600, "c", EventType.BECAME_LEADER);
+
+    List<Incident> incidents = story.judged();
+
+    assertThat(incidents)
+        .extracting(incident -> incident.culprit().map(Culprit::member).orElse("nobody"))
+        .containsExactly("a", "b");
+  }
+
+  @Test
+  void shouldFindNothingWhereOnlySomeRequestsWereSlow() {
+    Story story = Story.of("a", "b", "c");
+    for (int second = 0; second < 600; second += 30) {
+      story
+          .then(second, "a", EventType.SLOW_REQUEST, "", 0.2)
+          .then(second, "b", EventType.COMPACTION, "", 1);
+    }
+
+    assertThat(story.judged()).isEmpty();
+  }
+
+  @Test
+  void shouldTellAsMuchOfALongIncidentAsCanBeRead() {
+    Story story = stalledLeader();
+    for (int i = 0; i < 5000; i++) {
+      story.then(10 + i * 0.002, "a", EventType.LATE_HEARTBEAT, "p" + i, 0.3);
+    }
+
+    Incident incident = only(story);
+
+    assertThat(incident.course()).hasSizeLessThan(500);
+    assertThat(incident.course()).anyMatch(trace -> trace.type() == EventType.BECAME_LEADER);
+    assertThat(incident.leftOut()).isGreaterThan(4000);
+  }
+
+  /** Members that a signal ends close their connections. */
+  @Test
+  void shouldCountMissingMembersAgainstTheQuorum() {
+    Story story =
+        Story.of("a", "b", "c")
+            .then(-60, "a", EventType.LEADER_FOUND, "a")
+            .then(10, "a", EventType.CONNECTION_CLOSED, "b")
+            .then(10, "a", EventType.CONNECTION_CLOSED, "c")
+            .then(10, "b", EventType.STOPPED)
+            .then(10, "c", EventType.STOPPED)
+            .then(12, "a", EventType.QUORUM_INACTIVE)
+            .then(610, "a", EventType.LEADER_FOUND, "b")
+            .then(610, "b", EventType.BECAME_LEADER);
+
+    Incident incident = only(story);
+
+    assertThat(incident.outage().out()).containsExactlyInAnyOrder("b", "c");
+    assertThat(incident.time().nanos()).isEqualTo(598e9);
+    assertThat(incident.culprit().map(Culprit::cause)).hasValue(Cause.STOPPED);
+  }
+
+  @Test
+  void shouldSayWhoFellSilentIfOnlyAFollowerTellsIt() {
+    Incident incident =
+        only(
+            Story.of("b")
+                .then(10, "b", EventType.LEADER_LOST, "a")
+                .then(10.1, "b", EventType.CAMPAIGN)
+                .then(10.4, "b", EventType.LEADER_FOUND, "c"));
+
+    assertThat(incident.culprit()).isEmpty();
+    assertThat(incident.experience()).hasValue(LeaderOutage.EXPERIENCE);
+    assertThat(incident.missing()).singleElement().asString().startsWith("the log of a ");
+  }
+
+  /** In both stories b refuses c once, and the leader a learns of a higher term of c. */
+  @Test
+  void shouldTellAMemberThatDeposesAHealthyLeaderFromTheSuccessorOfASilentOne() {
+    Story deposed =
+        Story.of("a", "b", "c")
+            .then(8, "c", EventType.LEADER_LOST, "a")
+            .then(8, "b", EventType.VOTE_IGNORED, "c")
+            .then(10, "a", EventType.HIGHER_TERM, "c")
+            .then(11, "b", EventType.BECAME_LEADER);
+    Story succeeded =
+        Story.of("a", "b", "c")
+            .then(8, "c", EventType.LEADER_LOST, "a")
+            .then(8, "b", EventType.VOTE_IGNORED, "c")
+            .then(8.4, "b", EventType.LEADER_LOST, "a")
+            .then(8.5, "c", EventType.BECAME_LEADER)
+            .then(10, "a", EventType.HIGHER_TERM, "c");
+
+    assertThat(only(deposed).culprit().map(Culprit::member)).hasValue("c");
+    assertThat(only(deposed).culprit().map(Culprit::cause)).hasValue(Cause.HIGHER_TERM);
+    assertThat(only(succeeded).culprit().map(Culprit::member)).isNotEqualTo(Optional.of("c"));
+  }
+
+  /** The leader a stood still for less than b's timeout, but for more than c's. */
+  @Test
+  void shouldNotBlameWhoWasTheFirstToMissASilentLeader() {
+    Story cutOff =
+        Story.of("b")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(8, "b", EventType.VOTE_IGNORED, "c");
+    Story silent =
+        Story.of("b")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(8, "b", EventType.VOTE_IGNORED, "c")
+            .then(8.05, "b", EventType.SLOW_READ_INDEX);
+
+    assertThat(only(cutOff).culprit().map(Culprit::member)).hasValue("c");
+    assertThat(only(silent).culprit()).isEmpty();
+  }
+
+  /** A paused member finds that its peers have given it up. */
+  @Test
+  void shouldNotBlameAllPeersThatBrokeOffAtOnce() {
+    Story story = Story.of("a");
+    for (String peer : List.of("b", "c")) {
+      story.quoted(10, "a", EventType.CONNECTION_CLOSED, peer, "unexpected EOF");
+    }
+
+    assertThat(only(story).culprit()).isEmpty();
+  }
+
+  @Test
+  void shouldNotTakeTheStartOfTheOnlyMemberForAnElection() {
+    Story story =
+        Story.of("a")
+            .then(10, "a", EventType.CAMPAIGN)
+            .then(10, "a", EventType.BECAME_LEADER)
+            .then(10, "a", EventType.LEADS_ALONE);
+
+    assertThat(story.judged()).isEmpty();
+  }
+}

@@ -1,0 +1,227 @@
+package io.etcdprobe.core.explain.scoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Cause;
+import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Test;
+
+/** What one member's log allows to say of the others, and what it does not. */
+class OneSourceTest {
+
+  private static String answer(Story story) {
+    List<Incident> incidents = story.judged();
+    assertThat(incidents).hasSize(1);
+    return incidents
+        .getFirst()
+        .culprit()
+        .map((Culprit culprit) -> culprit.member() + ": " + culprit.cause().key())
+        .orElse("nobody");
+  }
+
+  @Test
+  void shouldBlameTheNetworkOfWhoLosesAllPeersAtOnceAndNotOneAfterTheOther() {
+    Story atOnce =
+        Story.of("a")
+            .then(10, "a", EventType.STREAM_LOST, "b")
+            .then(11, "a", EventType.STREAM_LOST, "c")
+            .then(12, "a", EventType.QUORUM_INACTIVE)
+            .then(12, "a", EventType.LEADER_LOST, "a");
+    Story inTurn =
+        Story.of("a")
+            .then(10, "a", EventType.UNREACHABLE, "b")
+            .then(42, "a", EventType.STREAM_LOST, "c")
+            .then(42, "a", EventType.PEER_INACTIVE, "c");
+
+    assertThat(answer(atOnce)).isEqualTo("a: network-partition");
+    assertThat(answer(inTurn)).isEqualTo("nobody");
+  }
+
+  /** What is left of a connection from before ends when the peer is back. */
+  @Test
+  void shouldNotTakeAPeerThatComesBackForOneThatEnded() {
+    Story ended =
+        Story.of("a")
+            .then(10, "a", EventType.CONNECTION_CLOSED, "b")
+            .then(10, "a", EventType.PEER_INACTIVE, "b")
+            .then(15, "a", EventType.REFUSED, "b");
+    Story back =
+        Story.of("a")
+            .then(10, "a", EventType.STREAM_LOST, "b")
+            .then(10, "a", EventType.PEER_INACTIVE, "b")
+            .then(30, "a", EventType.PEER_ACTIVE, "b")
+            .then(31, "a", EventType.CONNECTION_CLOSED, "b");
+
+    assertThat(answer(ended)).isEqualTo("b: member-down");
+    assertThat(answer(back)).isEqualTo("nobody");
+  }
+
+  /** Members that are restarted in turn: the leader hands over, and then closes its connections. */
+  @Test
+  void shouldBlameTheLeaderThatHandsOverAndNotWhoWasRestartedBefore() {
+    Story story =
+        Story.of("c")
+            .then(-60, "c", EventType.LEADER_FOUND, "a")
+            .then(-10, "c", EventType.CONNECTION_CLOSED, "b")
+            .then(-10, "c", EventType.PEER_INACTIVE, "b")
+            .then(-8, "c", EventType.PEER_ACTIVE, "b")
+            .then(10, "c", EventType.HANDED_OVER)
+            .then(10, "c", EventType.LEADER_LOST, "a")
+            .then(10.01, "c", EventType.BECAME_LEADER)
+            .then(10.1, "c", EventType.CONNECTION_CLOSED, "a")
+            .then(10.1, "c", EventType.PEER_INACTIVE, "a");
+
+    List<Incident> incidents = story.judged();
+
+    assertThat(incidents.getLast().culprit().map(Culprit::member)).hasValue("a");
+  }
+
+  @Test
+  void shouldBlameTheOnlyPeerThatCameBackWithAHigherTerm() {
+    Story story =
+        Story.of("a")
+            .then(-60, "a", EventType.LEADER_FOUND, "a")
+            .then(10, "a", EventType.PEER_ACTIVE, "b")
+            .then(10.5, "a", EventType.HIGHER_TERM, "b")
+            .then(10.5, "a", EventType.LEADER_LOST, "a")
+            .then(14, "a", EventType.LEADER_FOUND, "c");
+
+    assertThat(answer(story)).isEqualTo("b: " + Cause.HIGHER_TERM.key());
+    assertThat(answer(story.then(10.1, "a", EventType.PEER_ACTIVE, "c"))).isEqualTo("nobody");
+  }
+
+  /** Without a quorum nobody answers, wherever the fault is. */
+  @Test
+  void shouldNotTakeWhoFindsNobodyAtItsStartForCutOff() {
+    Story story =
+        Story.of("a")
+            .then(10, "a", EventType.UNREACHABLE, "b")
+            .then(10, "a", EventType.UNREACHABLE, "c")
+            .then(11, "a", EventType.CAMPAIGN)
+            .then(13, "a", EventType.CAMPAIGN)
+            .then(15, "a", EventType.CAMPAIGN);
+
+    assertThat(answer(story)).isEqualTo("nobody");
+    assertThat(story.judged().getFirst().missing())
+        .anySatisfy(missing -> assertThat(missing).startsWith("the log of b "))
+        .anySatisfy(missing -> assertThat(missing).startsWith("the log of c "));
+  }
+
+  @Test
+  void shouldAskWhoStoodForElectionWhyItMissedTheLeader() {
+    Story story = Story.of("a").then(10, "a", EventType.VOTE_IGNORED, "b");
+
+    assertThat(answer(story)).isEqualTo("nobody");
+    assertThat(story.judged().getFirst().missing())
+        .first(InstanceOfAssertFactories.STRING)
+        .startsWith("the log of b ");
+  }
+
+  /** Late heartbeats alone do not tell a slow disk from missing processors. */
+  @Test
+  void shouldNameBothCausesBetweenWhichTheLinesDoNotDecide() {
+    Story story = Story.of("a");
+    for (int i = 0; i < 12; i++) {
+      story.then(i * 3, "a", EventType.LATE_HEARTBEAT, "", 0.06);
+    }
+
+    Culprit culprit = story.judged().getFirst().culprit().orElseThrow();
+
+    assertThat(culprit.why()).isEqualTo("disk stalls or CPU starved");
+    assertThat(culprit.advice()).contains("etcd-probe disk", "CPU quota");
+  }
+
+  /** It logs them when it is over, and so long after the election. */
+  @Test
+  void shouldTakeRequestsThatWaitedForAStalledDiskForPartOfThatIncident() {
+    Story story =
+        Story.of("a", "b")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(10, "b", EventType.BECAME_LEADER)
+            .then(80, "a", EventType.SLOW_FDATASYNC, "", 75)
+            .then(80, "a", EventType.SLOW_READ_INDEX);
+
+    assertThat(answer(story)).isEqualTo("a: disk-stall");
+  }
+
+  @Test
+  void shouldAskForTheLeadersLogWhereReadsWaitForIt() {
+    Story story =
+        Story.of("b")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(10, "b", EventType.SLOW_READ_INDEX);
+
+    assertThat(answer(story)).isEqualTo("nobody");
+    assertThat(story.judged().getFirst().missing())
+        .anySatisfy(missing -> assertThat(missing).startsWith("the log of a "));
+  }
+
+  @Test
+  void shouldTakeManySlightlyLateHeartbeatsForAnIncidentAndAFewForNone() {
+    Story few = Story.of("a");
+    Story many = Story.of("a");
+    for (int i = 0; i < 12; i++) {
+      few.then(i * 30, "a", EventType.LATE_HEARTBEAT, "", 0.06);
+      many.then(i * 3, "a", EventType.LATE_HEARTBEAT, "", 0.06);
+    }
+
+    assertThat(few.judged()).isEmpty();
+    assertThat(answer(many)).isEqualTo("a: disk-stall");
+  }
+
+  /** Programs that add members try again until it works. That makes no heartbeat late. */
+  @Test
+  void shouldNotBlameARefusedChangeForOtherTrouble() {
+    Story story = Story.of("a").then(4, "a", EventType.CHANGE_REFUSED);
+    for (int i = 0; i < 12; i++) {
+      story.then(i * 3, "a", EventType.LATE_HEARTBEAT, "", 0.06);
+    }
+
+    assertThat(answer(story)).isEqualTo("a: disk-stall");
+  }
+
+  /** Its start is no end, if the log shows what it waits for. */
+  @Test
+  void shouldNameWhatAMemberWaitsForAfterItsStart() {
+    Story locked =
+        Story.of("a").then(10, "a", EventType.STARTED).then(20, "a", EventType.DATABASE_LOCKED);
+    Story nameless =
+        Story.of("a").then(10, "a", EventType.STARTED).then(11, "a", EventType.NAME_UNRESOLVED);
+
+    assertThat(answer(locked)).isEqualTo("a: database-locked");
+    assertThat(answer(nameless)).isEqualTo("a: name-lookup");
+  }
+
+  /** The log of a container begins with its start, and the name server knows it only later. */
+  @Test
+  void shouldNotBlameWhatANewProcessWaitsForIfOthersSawTheOldOneEnd() {
+    for (EventType waits : List.of(EventType.NAME_UNRESOLVED, EventType.DATABASE_LOCKED)) {
+      Story story =
+          Story.of("a")
+              .and(14, "b")
+              .then(10, "a", EventType.CONNECTION_CLOSED, "b")
+              .then(10, "a", EventType.PEER_INACTIVE, "b")
+              .then(14, "b", EventType.STARTED)
+              .then(15, "b", waits);
+
+      assertThat(answer(story)).isEqualTo("b: member-down");
+    }
+  }
+
+  /** Only leaders send heartbeats. */
+  @Test
+  void shouldNotAskForTheLeadersLogIfItWasRead() {
+    Story story =
+        Story.of("a")
+            .then(10, "a", EventType.LATE_HEARTBEAT, "", 0.7)
+            .then(11, "a", EventType.SLOW_REQUEST, "", 1.2);
+
+    assertThat(story.judged().getFirst().missing())
+        .isNotEmpty()
+        .noneSatisfy(missing -> assertThat(missing).contains("leader"));
+  }
+}

@@ -1,0 +1,107 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.Event.Origin;
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the logs of a cluster tell, by seconds since an arbitrary moment. */
+final class Story {
+
+  static final long BEGIN = 1_700_000_000_000_000_000L;
+
+  private final EventStore eventStore = new EventStore();
+  private final List<MemberCoverage> witnesses = new ArrayList<>();
+
+  /** Members whose logs are known from an hour before to an hour after. */
+  static Story of(String... members) {
+    return since(-3600, members);
+  }
+
+  /** Members whose logs begin at this second. */
+  static Story since(double second, String... members) {
+    Story story = new Story();
+    for (String member : members) {
+      story.and(second, member);
+    }
+    return story;
+  }
+
+  /** One more member. */
+  Story and(double second, String member) {
+    witnesses.add(MemberCoverage.ofLog(member, null, at(second), at(3600)));
+    return this;
+  }
+
+  /** One more member, whose log is known from an hour before and ends at this second. */
+  Story until(double second, String member) {
+    witnesses.add(MemberCoverage.ofLog(member, null, at(-3600), at(second)));
+    return this;
+  }
+
+  static long at(double seconds) {
+    return BEGIN + Math.round(seconds * 1e9);
+  }
+
+  Story then(double second, String member, EventType sign) {
+    return then(second, member, sign, "", Double.NaN);
+  }
+
+  Story then(double second, String member, EventType sign, String peer) {
+    return then(second, member, sign, peer, Double.NaN);
+  }
+
+  Story then(double second, String member, EventType sign, String peer, double seconds) {
+    return add(second, second, member, sign, peer, seconds);
+  }
+
+  /** The same of a line that states an error. */
+  Story quoted(double second, String member, EventType sign, String peer, String quote) {
+    eventStore.add(
+        Event.of(
+            sign,
+            member,
+            peer,
+            at(second),
+            at(second),
+            1,
+            Double.NaN,
+            Double.NaN,
+            new Origin(member + ".log", 1L, null, quote)));
+    return this;
+  }
+
+  /** Something that happened at some time between the two. */
+  Story within(double from, double to, String member, EventType sign) {
+    return within(from, to, member, sign, "");
+  }
+
+  Story within(double from, double to, String member, EventType sign, String peer) {
+    return add(from, to, member, sign, peer, Double.NaN);
+  }
+
+  private Story add(
+      double from, double to, String member, EventType sign, String peer, double seconds) {
+    eventStore.add(
+        Event.of(
+            sign,
+            member,
+            peer,
+            at(from),
+            at(to),
+            1,
+            seconds,
+            seconds,
+            Origin.line(member + ".log", Math.round(from * 10))));
+    return this;
+  }
+
+  List<Incident> judged() {
+    return new IncidentJudge(ElectionTiming.DEFAULT, false).judge(eventStore, witnesses, List.of());
+  }
+}
