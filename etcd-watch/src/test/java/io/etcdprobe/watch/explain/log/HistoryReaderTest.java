@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryReaderTest {
 
   private static final Path LOGS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log");
 
   private static final HistoryReader.Given ALL =
       new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MembersInOneLogTest {
 
   private static final Path LOGS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "3.5.30");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "3.5.30");
 
   private record Line(String member, String text) {}
 

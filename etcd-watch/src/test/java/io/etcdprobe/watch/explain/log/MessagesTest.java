@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class MessagesTest {
 
   private static final Path LIST =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "messages.txt");
+      Path.of(
+          "src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "messages.txt");
 
   private static final String EVIDENCE = "[evidence]";
   private static final String FIELDS =

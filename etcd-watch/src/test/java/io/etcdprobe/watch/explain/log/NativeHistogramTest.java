@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NativeHistogramTest {
 
   private static final Path METRICS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "native");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "native");
 
   @ParameterizedTest
   @ValueSource(strings = {"query.json", "tsdb-dump.txt"})

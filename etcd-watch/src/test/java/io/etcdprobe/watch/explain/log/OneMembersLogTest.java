@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OneMembersLogTest {
 
   private static final Path LOGS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "one-log");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "one-log");
 
   @ParameterizedTest
   @CsvSource(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuietTest {
 
   private static final Path LOGS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "one-log");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "one-log");
 
   /** An hour after the healthy log. */
   private static final long LATER = Instant.parse("2026-12-21T08:20:00Z").getEpochSecond();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReportedIncidentsTest {
 
   private static final Path REPORTS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history", "reports");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log", "reports");
 
   private static final Set<String> BESIDE = Set.of("truth.txt", "answer.txt");
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WhoseLogTest {
 
   private static final Path LOGS =
-      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "history");
+      Path.of("src", "test", "resources", "io", "etcdprobe", "watch", "explain", "log");
 
   @TempDir Path directory;
 
