@@ -7,7 +7,7 @@ import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
-import io.etcdprobe.fsync.probe.SpaceGuard;
+import io.etcdprobe.fsync.workspace.ReservedSpace;
 import io.etcdprobe.fsync.workspace.Workspace;
 
 /** Checks before the first write that the run does not fill the file system. */
@@ -57,13 +57,13 @@ final class SpaceCheck {
 
   /** The same for a volume that is known. */
   static boolean hasRoom(DiskOptions options, Volume volume) {
-    return neededBytes(options) <= volume.freeBytes() - SpaceGuard.keptBytes(volume.sizeBytes());
+    return neededBytes(options) <= volume.freeBytes() - ReservedSpace.bytes(volume.sizeBytes());
   }
 
   /** The same as {@link #segmentBytes(DiskOptions, Workspace)} for a volume that is known. */
   static long segmentBytes(DiskOptions options, Volume volume) throws ProbeException {
     double planned = Workload.plannedBytes(options);
-    long kept = SpaceGuard.keptBytes(volume.sizeBytes());
+    long kept = ReservedSpace.bytes(volume.sizeBytes());
     long room = volume.freeBytes() - kept;
     long segment = Wal.SEGMENT_BYTES;
     while (neededBytes(options, planned, segment) > room) {

@@ -3,14 +3,14 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
-import io.etcdprobe.fsync.probe.SpaceGuard;
+import io.etcdprobe.fsync.workspace.ReservedSpace;
 import io.etcdprobe.fsync.workspace.Workspace;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a run if other processes fill the volume: the last free space is reserved for etcd ({@link
- * SpaceGuard}). It also ends a run whose files were removed. Runs on a separate thread, as a
+ * ReservedSpace}). It also ends a run whose files were removed. Runs on a separate thread, as a
  * hanging disk may block it.
  */
 final class SpaceWatch implements AutoCloseable {
@@ -40,7 +40,7 @@ final class SpaceWatch implements AutoCloseable {
         Thread.sleep(CHECK_INTERVAL);
         workspace.requirePresent();
         Volume volume = workspace.volume();
-        long kept = SpaceGuard.keptBytes(volume.sizeBytes());
+        long kept = ReservedSpace.bytes(volume.sizeBytes());
         if (volume.isKnown() && volume.freeBytes() < kept) {
           shortage =
               "the run ended early and removed its files: others filled the volume, which had "

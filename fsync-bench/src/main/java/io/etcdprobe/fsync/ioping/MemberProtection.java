@@ -4,8 +4,8 @@ import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;
-import io.etcdprobe.fsync.probe.SpaceGuard;
 import io.etcdprobe.fsync.workspace.EtcdDirectory;
+import io.etcdprobe.fsync.workspace.ReservedSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -40,14 +40,14 @@ final class MemberProtection {
 
   /**
    * @param directory in which the run would make a file
-   * @throws IopingException if it is a member's own, or the file would take what {@link SpaceGuard}
-   *     leaves to etcd
+   * @throws IopingException if it is a member's own, or the file would use the {@link
+   *     ReservedSpace}
    */
   static void checkDirectory(IopingOptions options, PosixDirectory directory)
       throws IopingException, PosixException {
     checkOwner(options, directory);
     Volume volume = directory.volume();
-    long kept = SpaceGuard.keptBytes(volume.sizeBytes());
+    long kept = ReservedSpace.bytes(volume.sizeBytes());
     long bytes = options.workingSet().temporaryBytes();
     if (!options.write().force()
         && bytes > HARMLESS_BYTES

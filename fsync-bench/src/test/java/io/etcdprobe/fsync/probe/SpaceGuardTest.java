@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.fsync.posix.Volume;
+import io.etcdprobe.fsync.workspace.ReservedSpace;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ class SpaceGuardTest {
   @ParameterizedTest
   @CsvSource({"100, 64", "1280, 64", "2000, 100", "20480, 1024", "1000000, 1024"})
   void shouldLeaveAPartOfTheVolumeToOthers(long sizeMib, long keptMib) {
-    assertThat(SpaceGuard.keptBytes(sizeMib * MIB)).isEqualTo(keptMib * MIB);
+    assertThat(ReservedSpace.bytes(sizeMib * MIB)).isEqualTo(keptMib * MIB);
   }
 
   @Test

@@ -1,0 +1,19 @@
+package io.etcdprobe.fsync.workspace;
+
+/** The free space on a volume that measurements leave to etcd. */
+public final class ReservedSpace {
+
+  private static final long LEAST_BYTES = 64L << 20;
+  private static final long MOST_BYTES = 1L << 30;
+  private static final int PART = 20;
+
+  private ReservedSpace() {}
+
+  /**
+   * Returns the reserved bytes on a volume of this size: 5%, but at most 1 GiB. The minimum is 64
+   * MiB, so that etcd can allocate its next WAL segment.
+   */
+  public static long bytes(long sizeBytes) {
+    return Math.clamp(sizeBytes / PART, LEAST_BYTES, MOST_BYTES);
+  }
+}
