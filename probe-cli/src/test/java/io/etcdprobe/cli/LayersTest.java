@@ -8,22 +8,26 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Enforces the layers: data flows in one direction only, and the judgement does not touch the
- * outside world.
- */
+/** Checks the dependencies between modules, packages and features (docs/architecture.md). */
 class LayersTest {
+
+  private static final String ROOT = "io.etcdprobe.";
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -41,20 +45,117 @@ class LayersTest {
           "java.lang.Math.random",
           "java.lang.Thread.sleep");
 
+  /** The features and their packages. If several packages match a class, the longest one wins. */
+  private enum Feature {
+    DISK("core.disk", "fsync.disk", "export.text.disk", "cli.disk", "cli.compare"),
+    IOPING("core.disk.ioping", "fsync.ioping", "export.text.ioping", "cli.ioping"),
+    WATCH(
+        "core.watch",
+        "fsync.probe",
+        "watch",
+        "export.text.watch",
+        "cli.watch",
+        "cli.sidecar",
+        "cli.fleet"),
+    EXPLAIN("core.explain", "watch.explain", "export.text.explain", "cli.explain"),
+    PREFLIGHT("core.preflight", "watch.preflight", "export.text.preflight", "cli.preflight"),
+    CANSTOP("core.canstop", "export.text.canstop", "cli.canstop"),
+    ATTRIBUTION("core.attribution", "fsync.host.usage", "export.text.top", "cli.top"),
+    /** Not a feature. Every feature may use these packages. */
+    SHARED(
+        "core.common",
+        "core.finding",
+        "core.watch.member",
+        "fsync",
+        "watch.client",
+        "export",
+        "cli");
+
+    // The lists come from List.of, so they are immutable.
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<String> packages;
+
+    Feature(String... packages) {
+      this.packages = List.of(packages);
+    }
+
+    static Feature of(JavaClass type) {
+      return Stream.of(values())
+          .flatMap(feature -> feature.packages.stream().map(name -> Map.entry(name, feature)))
+          .filter(entry -> isIn(type, entry.getKey()))
+          .max(Comparator.comparingInt(entry -> entry.getKey().length()))
+          .orElseThrow(
+              () -> new AssertionError("Add the package of " + type.getName() + " to a Feature"))
+          .getValue();
+    }
+  }
+
+  /** Allows a feature to use some packages or classes of another feature. */
+  private record Allowed(Feature from, List<String> targets, String reason) {}
+
+  private static final List<Allowed> EXCEPTIONS =
+      List.of(
+          new Allowed(
+              Feature.CANSTOP,
+              List.of("watch.live.loop", "core.watch.sidecar", "core.watch.fleet", "cli.fleet"),
+              "can-stop runs a short watch, or asks the sidecars for their reports"),
+          new Allowed(
+              Feature.WATCH,
+              List.of("core.canstop"),
+              "every watch report includes the facts that can-stop decides on"),
+          new Allowed(
+              Feature.WATCH,
+              List.of("core.attribution", "fsync.host.usage"),
+              "findings name the processes and keys that cause the load"),
+          new Allowed(
+              Feature.WATCH,
+              List.of("core.disk.TargetWarning", "core.disk.CopiedLoad"),
+              "the sidecar reports unsafe mounts, and LoadReader measures the load for disk"
+                  + " --like"),
+          new Allowed(
+              Feature.DISK,
+              List.of("watch.live"),
+              "disk --like copies the write load of a running member"),
+          new Allowed(
+              Feature.ATTRIBUTION,
+              List.of("watch.live", "export.text.watch.WatchScreen"),
+              "top reads a running member and redraws the terminal as watch does"),
+          new Allowed(
+              Feature.ATTRIBUTION,
+              List.of("core.watch.sidecar", "core.watch.window"),
+              "attribution uses the host readings, the quota forecast and the number formats"),
+          new Allowed(
+              Feature.EXPLAIN,
+              List.of("core.attribution"),
+              "explain groups slow requests by key and reads the processes that a sidecar logged"),
+          new Allowed(
+              Feature.EXPLAIN,
+              List.of("core.watch.window"),
+              "explain uses the same number formats and snapshot flush time as watch"),
+          new Allowed(
+              Feature.PREFLIGHT,
+              List.of(
+                  "core.disk.DiskReport",
+                  "core.disk.TargetFacts",
+                  "core.disk.TargetWarning",
+                  "core.disk.forecast"),
+              "preflight checks the data directory and includes disk results in its timing"
+                  + " advice"));
+
   @Test
-  void shouldHaveLookedAtTheWholeHouse() {
+  void importsAllShippedModules() {
     assertThat(CLASSES).hasSizeGreaterThan(600);
-    for (String room : new String[] {"core", "fsync", "watch", "export", "cli"}) {
+    for (String module : new String[] {"core", "fsync", "watch", "export", "cli"}) {
       assertThat(
               CLASSES.stream()
-                  .filter(type -> type.getPackageName().startsWith("io.etcdprobe." + room + ".")))
-          .as(room)
+                  .filter(type -> type.getPackageName().startsWith("io.etcdprobe." + module + ".")))
+          .as(module)
           .hasSizeGreaterThan(60);
     }
   }
 
   @Test
-  void shouldKeepTheCorePure() {
+  void coreUsesNoIoClocksOrThreads() {
     noClasses()
         .that()
         .resideInAPackage("io.etcdprobe.core..")
@@ -83,12 +184,12 @@ class LayersTest {
         .resideInAnyPackage("java.util.concurrent..", "java.util.logging..")
         .orShould()
         .accessTargetWhere(
-            describe("reads a clock, the environment or chance", LayersTest::ambient))
+            describe("reads a clock, the environment or random numbers", LayersTest::ambient))
         .check(CLASSES);
   }
 
   @Test
-  void shouldKnowKeysOnlyWhereTheyAreRead() {
+  void coreUsesJavaSecurityOnlyForPemFiles() {
     noClasses()
         .that()
         .resideInAPackage("io.etcdprobe.core..")
@@ -101,30 +202,72 @@ class LayersTest {
   }
 
   @Test
-  void shouldKeepTheOutputsApartFromTheSamplers() {
-    arrow(
+  void modulesDependOnlyOnLowerLayers() {
+    forbid(
             "io.etcdprobe.fsync..",
             "io.etcdprobe.export..",
             "io.etcdprobe.watch..",
             "io.etcdprobe.cli..")
         .check(CLASSES);
-    arrow(
+    forbid(
             "io.etcdprobe.export..",
             "io.etcdprobe.fsync..",
             "io.etcdprobe.watch..",
             "io.etcdprobe.cli..")
         .check(CLASSES);
-    arrow("io.etcdprobe.watch..", "io.etcdprobe.export..", "io.etcdprobe.cli..").check(CLASSES);
+    forbid("io.etcdprobe.watch..", "io.etcdprobe.export..", "io.etcdprobe.cli..").check(CLASSES);
   }
 
   @Test
-  void shouldHaveNoCirclesBetweenPackages() {
+  void packagesHaveNoCycles() {
     slices().matching("io.etcdprobe.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test
-  void shouldLetAPageComeFromAnywhere() {
-    arrow(
+  void featuresDoNotUseEachOther() {
+    assertThat(betweenFeatures().filter(use -> !isAllowed(use)).map(Dependency::getDescription))
+        .as("Move the shared code out of the feature, or add a row to EXCEPTIONS")
+        .isEmpty();
+  }
+
+  @Test
+  void everyExceptionIsStillNeeded() {
+    List<Dependency> uses = betweenFeatures().toList();
+    List<String> unused =
+        EXCEPTIONS.stream()
+            .flatMap(
+                row ->
+                    row.targets().stream()
+                        .filter(
+                            target ->
+                                uses.stream().noneMatch(use -> matches(use, row.from(), target)))
+                        .map(target -> row.from() + " -> " + target + " (" + row.reason() + ")"))
+            .toList();
+
+    assertThat(unused).as("Remove these from EXCEPTIONS").isEmpty();
+  }
+
+  @Test
+  void everyFeaturePackageExists() {
+    assertThat(Stream.of(Feature.values()).flatMap(feature -> feature.packages.stream()))
+        .allMatch(name -> CLASSES.stream().anyMatch(type -> isIn(type, name)));
+  }
+
+  @Test
+  void commonCodeUsesNoOtherPartOfTheCore() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.etcdprobe.core.common..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("io.etcdprobe..")
+                .and(resideOutsideOfPackages("io.etcdprobe.core.common..")))
+        .check(CLASSES);
+  }
+
+  @Test
+  void parsersDoNotUseTheNetwork() {
+    forbid(
             "io.etcdprobe.watch.client.parse..",
             "io.etcdprobe.watch.client.http..",
             "io.etcdprobe.watch.client.grpc..",
@@ -135,13 +278,13 @@ class LayersTest {
   }
 
   @Test
-  void shouldKeepWhatARuleReadsApartFromTheRules() {
-    arrow(
+  void factsDoNotUseRulesAndRulesDoNotUseTheJudge() {
+    forbid(
             "io.etcdprobe.core.watch.window..",
             "io.etcdprobe.core.watch.rule..",
             "io.etcdprobe.core.watch.judge..")
         .check(CLASSES);
-    arrow("io.etcdprobe.core.watch.rule..", "io.etcdprobe.core.watch.judge..").check(CLASSES);
+    forbid("io.etcdprobe.core.watch.rule..", "io.etcdprobe.core.watch.judge..").check(CLASSES);
   }
 
   @ParameterizedTest
@@ -158,7 +301,7 @@ class LayersTest {
         "explain",
         "report"
       })
-  void shouldKeepTheCommandsApart(String command) {
+  void commandsDoNotUseEachOther(String command) {
     String[] others =
         Stream.of(
                 "disk",
@@ -175,20 +318,20 @@ class LayersTest {
             .map(other -> "io.etcdprobe.cli." + other + "..")
             .toArray(String[]::new);
 
-    arrow("io.etcdprobe.cli." + command + "..", others).check(CLASSES);
-    arrow("io.etcdprobe.cli.common..", "io.etcdprobe.cli." + command + "..").check(CLASSES);
-    arrow("io.etcdprobe.cli.settings..", "io.etcdprobe.cli." + command + "..").check(CLASSES);
+    forbid("io.etcdprobe.cli." + command + "..", others).check(CLASSES);
+    forbid("io.etcdprobe.cli.common..", "io.etcdprobe.cli." + command + "..").check(CLASSES);
+    forbid("io.etcdprobe.cli.settings..", "io.etcdprobe.cli." + command + "..").check(CLASSES);
   }
 
   @Test
-  void shouldPrintExitAndReadTheEnvironmentOnlyInTheCommand() {
+  void onlyTheCliUsesStandardStreamsEnvironmentAndExit() {
     noClasses()
         .that()
         .resideOutsideOfPackage("io.etcdprobe.cli..")
         .should()
         .accessTargetWhere(
             describe(
-                "uses a standard stream, the environment or the exit",
+                "uses a standard stream, the environment or System.exit",
                 access ->
                     access.getTargetOwner().isEquivalentTo(System.class)
                         && Set.of("out", "err", "in", "exit", "getenv").contains(access.getName())))
@@ -196,7 +339,7 @@ class LayersTest {
   }
 
   @Test
-  void shouldCallTheSystemOnlyWhereItsCallsLive() {
+  void onlyFsyncBenchMakesNativeCalls() {
     noClasses()
         .that(resideOutsideOfPackages("io.etcdprobe.fsync.."))
         .should()
@@ -205,8 +348,8 @@ class LayersTest {
   }
 
   @Test
-  void shouldNoticeAViolation() {
-    assertThatThrownBy(() -> arrow("io.etcdprobe.cli..", "io.etcdprobe.core..").check(CLASSES))
+  void layerRulesFailOnAViolation() {
+    assertThatThrownBy(() -> forbid("io.etcdprobe.cli..", "io.etcdprobe.core..").check(CLASSES))
         .isInstanceOf(AssertionError.class);
     assertThatThrownBy(
             () ->
@@ -219,7 +362,34 @@ class LayersTest {
         .isInstanceOf(AssertionError.class);
   }
 
-  private static ArchRule arrow(String from, String... never) {
+  /** Returns all dependencies from one feature to another. */
+  private static Stream<Dependency> betweenFeatures() {
+    return CLASSES.stream()
+        .filter(type -> !type.getSimpleName().equals("package-info"))
+        .filter(type -> Feature.of(type) != Feature.SHARED)
+        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+        .filter(use -> use.getTargetClass().getPackageName().startsWith(ROOT))
+        .filter(use -> Feature.of(use.getTargetClass()) != Feature.SHARED)
+        .filter(use -> Feature.of(use.getTargetClass()) != Feature.of(use.getOriginClass()));
+  }
+
+  private static boolean isAllowed(Dependency use) {
+    return EXCEPTIONS.stream()
+        .anyMatch(
+            row -> row.targets().stream().anyMatch(target -> matches(use, row.from(), target)));
+  }
+
+  private static boolean matches(Dependency use, Feature from, String target) {
+    return Feature.of(use.getOriginClass()) == from && isIn(use.getTargetClass(), target);
+  }
+
+  /** Returns whether the type is the named class, is nested in it, or is in the named package. */
+  private static boolean isIn(JavaClass type, String name) {
+    String path = type.getBaseComponentType().getName().replace('$', '.') + ".";
+    return path.startsWith(ROOT + name + ".");
+  }
+
+  private static ArchRule forbid(String from, String... never) {
     return noClasses()
         .that()
         .resideInAPackage(from)
