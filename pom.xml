@@ -38,21 +38,17 @@
     <!-- The slowest of the checks for libraries that the checked code does not call: Mockito, Truth, Guava and others. -->
     <errorprone.off>-Xep:DirectInvocationOnMock:OFF -Xep:MockNotUsedInProduction:OFF -Xep:DoNotMock:OFF -Xep:TruthIncompatibleType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:MissingFail:OFF -Xep:AssertThrowsMinimizer:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:TypeEquals:OFF</errorprone.off>
 
-    <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true -Dtest.priority=true</test.jvm>
+    <test.jvm>-XX:+UseSerialGC ${test.jit} -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true</test.jvm>
     <!-- Short tests never earn back what the second JIT costs. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <test.classes.log/>
-    <!-- Test processes at a time. Most tests wait, for members, servers, disks and commands. -->
-    <test.forks>2</test.forks>
-    <!-- A module ends when its last class does, so the long ones are not to come last. -->
-    <test.order>alphabetical</test.order>
-    <!-- "none" where the tests of a module run apart from it. -->
-    <test.phase>test</test.phase>
+    <!-- What a developer set for etcdctl is not meant for the clusters of the tests. -->
+    <test.unset>ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD</test.unset>
 
     <!-- Libraries -->
     <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fabric8.version>7.5.2</fabric8.version>
@@ -72,6 +68,7 @@
     <picocli.version>4.7.7</picocli.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <snakeyaml.version>2.5</snakeyaml.version>
+    <surefire.version>3.6.1</surefire.version>
     <xz.version>1.12</xz.version>
   </properties>
 
@@ -208,6 +205,11 @@
         <version>${assertj.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
@@ -238,6 +240,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -362,38 +369,40 @@
         </plugin>
 
         <plugin>
+          <!-- *Test: hermetic tests, in parallel. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <forkCount>${test.forks}</forkCount>
-            <runOrder>${test.order}</runOrder>
+            <forkCount>2</forkCount>
+            <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- What a developer set for etcdctl is not for the clusters of the tests. -->
-            <excludedEnvironmentVariables>
-              <excludedEnvironmentVariable>ETCDCTL_ENDPOINTS</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>ETCDCTL_CACERT</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>ETCDCTL_CERT</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>ETCDCTL_KEY</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>ETCDCTL_USER</excludedEnvironmentVariable>
-              <excludedEnvironmentVariable>ETCDCTL_PASSWORD</excludedEnvironmentVariable>
-            </excludedEnvironmentVariables>
+            <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
           </configuration>
-          <executions>
-            <execution>
-              <!-- The first tier. Each class that it loads is noted where test.classes.log says, for build/untested-classes. -->
-              <id>default-test</id>
-              <phase>${test.phase}</phase>
-              <goals>
-                <goal>test</goal>
-              </goals>
-              <configuration>
-                <excludedGroups>full</excludedGroups>
-                <argLine>${test.jvm} ${test.classes.log}</argLine>
-              </configuration>
-            </execution>
-          </executions>
+        </plugin>
+        <plugin>
+          <!-- *IT: tests with real members, disks or child processes, one class at a time. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <runOrder>alphabetical</runOrder>
+            <argLine>${test.jvm}</argLine>
+            <trimStackTrace>false</trimStackTrace>
+            <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>
+            <!-- Not the module's jar: the manifest of etcd-probe.jar adds libraries to the class path. -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <properties>
+              <!-- Only methods with @Execution(CONCURRENT) run concurrently, and only within their class. -->
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 4
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
+              </configurationParameters>
+            </properties>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -440,6 +449,18 @@
                 <requireUpperBoundDeps />
               </rules>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -508,67 +529,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!--
-        -Dapart: the tests of a module run as a module of their own, its tests.xml. Maven would else compile no module
-        before the tests of those below it have ended.
-      -->
-      <id>apart</id>
-      <activation>
-        <property>
-          <name>apart</name>
-        </property>
-      </activation>
-      <properties>
-        <test.phase>none</test.phase>
-      </properties>
-      <modules>
-        <module>probe-core/tests.xml</module>
-        <module>fsync-bench/tests.xml</module>
-        <module>etcd-watch/tests.xml</module>
-        <module>exporters/tests.xml</module>
-        <module>probe-cli/tests.xml</module>
-      </modules>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- -Dfull: the second tier of tests too, which FullTier marks. -->
-      <id>full</id>
-      <activation>
-        <property>
-          <name>full</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>full-tier</id>
-                <phase>${test.phase}</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>full</groups>
-                  <!-- A class may have tests in both tiers, and one report would replace the other. -->
-                  <reportNameSuffix>full</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <!-- ./verify with its format option: sets the format of all sources instead of checking it. -->
       <id>format</id>

@@ -12,14 +12,6 @@
   <name>examples</name>
   <description>Benchmarks and labs that run against real disks and real etcd members.</description>
 
-  <properties>
-    <!-- The network paths take longest. -->
-    <test.order>reversealphabetical</test.order>
-    <test.forks>3</test.forks>
-    <!-- No module waits for these tests, so they need not run apart. -->
-    <test.phase>test</test.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <!-- First: etcd-watch does without what jetcd's own client goes through, and the first one counts. -->
@@ -36,6 +28,12 @@
       <artifactId>probe-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <!-- The lab and the benchmarks start members with the test-jar above, which waits with Awaitility. -->
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
     </dependency>
     <dependency>
       <groupId>io.etcdprobe</groupId>

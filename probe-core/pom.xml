@@ -12,6 +12,11 @@
   <name>probe-core</name>
   <description>Vocabulary of latency, stalls and verdicts, and the judgement over them: pure functions.</description>
 
+  <properties>
+    <!-- These tests compute long enough to profit from the second JIT. -->
+    <test.jit/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
