@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ public final class LoopDisk implements AutoCloseable {
   /** Returns null if the machine does not allow one. */
   public static @Nullable LoopDisk create(Path scratch, long bytes)
       throws IOException, InterruptedException {
+    Require.root();
+    Require.programs("losetup");
     Path image = Files.createTempFile(scratch, "disk", ".img");
     try (var file = new java.io.RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(bytes);

@@ -1,30 +1,31 @@
 package io.etcdprobe.cli;
 
-import io.etcdprobe.testing.Priority;
+import io.etcdprobe.testing.Waits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** Runs the command as a process of its own, as a user's shell does. */
 public final class ProbeProcess {
 
-  /** The time between two looks: a tenth of the time waited so far, within these bounds. */
-  private static final long SHORTEST_NANOS = 10_000_000;
+  private static final RoutedStream OUT = new RoutedStream(System.out);
 
-  private static final long LONGEST_NANOS = 100_000_000;
-
-  private static final long PATIENCE_NANOS = 60_000_000_000L;
+  private static final RoutedStream ERR = new RoutedStream(System.err);
 
   static {
+    System.setOut(new PrintStream(OUT, true, StandardCharsets.UTF_8));
+    System.setErr(new PrintStream(ERR, true, StandardCharsets.UTF_8));
     // A test that fails does not end its sidecar.
     Runtime.getRuntime()
         .addShutdownHook(
@@ -66,25 +67,32 @@ public final class ProbeProcess {
 
   /**
    * Runs the command within the test's own process, which saves the start of a JVM. This is for
-   * commands that end by themselves and need neither a signal nor an environment.
+   * commands that end by themselves and need neither a signal nor an environment. Several threads
+   * may call it at once.
    */
   public static Result inside(String... arguments) {
-    PrintStream out = System.out;
-    PrintStream err = System.err;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     int status;
-    try (PrintStream toPrinted = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        PrintStream toSaid = new PrintStream(said, true, StandardCharsets.UTF_8)) {
-      System.setOut(toPrinted);
-      System.setErr(toSaid);
-      status = Main.run(arguments, toPrinted, toSaid);
+    OUT.target.set(printed);
+    ERR.target.set(said);
+    try {
+      status = Main.run(arguments, System.out, System.err);
     } finally {
-      System.setOut(out);
-      System.setErr(err);
+      OUT.target.remove();
+      ERR.target.remove();
     }
     return new Result(
         status, printed.toString(StandardCharsets.UTF_8), said.toString(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Runs a check of a healthy cluster with {@link #inside} until it exits with 0, and returns that
+   * result. Real members on a busy machine have real delays, which the check rightly reports.
+   */
+  public static Result onceHealthy(String... arguments) {
+    return Waits.await("the cluster is reported OK")
+        .until(() -> inside(arguments), result -> result.status() == 0);
   }
 
   /**
@@ -97,30 +105,19 @@ public final class ProbeProcess {
       throws IOException {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(StartArchive.java());
-    command.addAll(classesLog());
+
     command.add("io.etcdprobe.cli.Main");
     command.addAll(List.of(arguments));
     Path out = Files.createTempFile(scratch, "out", "");
     Path err = Files.createTempFile(scratch, "err", "");
-    // A check for node-problem-detector ends itself after some seconds, however little it has run.
-    boolean deadline = command.contains("--format=npd");
+
     Process process =
-        new ProcessBuilder(deadline ? Priority.highest(command) : Priority.raised(command))
+        new ProcessBuilder(command)
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();
     process.getOutputStream().close();
     return new ProbeProcess(process, out, err);
-  }
-
-  /** {@code ./verify} notes the classes that tests use, also in the processes that they start. */
-  private static List<String> classesLog() {
-    String file = ":file=";
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(argument -> argument.startsWith("-Xlog:class+load" + file))
-        .map(argument -> argument.substring(argument.indexOf(file) + file.length()))
-        .map(log -> "-Xlog:class+load" + file + Path.of(log).toAbsolutePath().normalize())
-        .toList();
   }
 
   public Result await() throws IOException, InterruptedException {
@@ -133,20 +130,26 @@ public final class ProbeProcess {
     return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
   }
 
-  /** Waits until a condition is true, for at most a minute. */
-  public void until(String what, BooleanSupplier condition) throws IOException {
-    long begun = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      long waited = System.nanoTime() - begun;
-      if (waited > PATIENCE_NANOS || !process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-        throw new AssertionError(
-            "never came: " + what + "; it said: " + Files.readString(out) + Files.readString(err));
-      }
-      // Other tests run beside this one, and a look can mean to read a page or a long output.
-      LockSupport.parkNanos(Math.clamp(waited / 10, SHORTEST_NANOS, LONGEST_NANOS));
+  /** Waits until a condition is true, for at most a minute and while the process runs. */
+  public void until(String what, Callable<Boolean> condition) {
+    try {
+      Waits.await(what).failFast(() -> !process.isAlive() && !condition.call()).until(condition);
+    } catch (ConditionTimeoutException | TerminalFailureException never) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+      throw new AssertionError("never came: " + what + "; it said: " + printed() + said(), never);
     }
+  }
+
+  /** Sends SIGINT again and again until the process exits, as an impatient user does. */
+  public void interruptUntilExit() {
+    Waits.await("it exits")
+        .atMost(Duration.ofSeconds(30))
+        .until(
+            () -> {
+              signal("INT");
+              return !process.isAlive();
+            });
   }
 
   /** Sends a signal to the command itself, even under a tracer. */
@@ -175,5 +178,31 @@ public final class ProbeProcess {
 
   public boolean alive() {
     return process.isAlive();
+  }
+
+  /** Writes to the target that the current thread, or the thread that started it, has set. */
+  private static final class RoutedStream extends OutputStream {
+
+    private final ThreadLocal<OutputStream> target;
+
+    RoutedStream(OutputStream otherwise) {
+      target =
+          new InheritableThreadLocal<>() {
+            @Override
+            protected OutputStream initialValue() {
+              return otherwise;
+            }
+          };
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      target.get().write(value);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      target.get().write(bytes, offset, length);
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.etcdprobe.testing;
 
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The builds of etcd on which tests run: the one on the path, and those in the folders that {@value
  * #FOLDERS} names, separated by colons. A missing build is listed too, so that its tests are
- * skipped with a reason.
+ * skipped with a reason, or fail in CI.
  */
 public final class EtcdBuild {
 
@@ -53,24 +52,11 @@ public final class EtcdBuild {
     return List.copyOf(builds);
   }
 
-  /**
-   * For a test of a command, which does not read the protocol itself: the build on the path, and
-   * all with {@code ./verify --full}.
-   */
-  public static List<EtcdBuild> ofTier() {
-    return System.getProperty("full") == null ? List.of(onPath()) : all();
-  }
-
   /** The build on the path. */
   public static EtcdBuild onPath() {
     return in(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
             .map(folder -> Path.of(folder, "etcd")))
         .orElseGet(() -> new EtcdBuild("etcd (none on the path)", null));
-  }
-
-  /** Whether there is an etcd on the path. */
-  public static boolean installed() {
-    return onPath().exists();
   }
 
   /** The build with this program: a path, or the name of one on the path. */
@@ -109,12 +95,12 @@ public final class EtcdBuild {
   }
 
   /**
-   * Skips the test, with a reason, if the build is missing. The benches run without JUnit, so this
-   * needs it only then.
+   * Requires the build, see {@link Require}. The benchmarks run without JUnit, so this loads it
+   * only if the build is missing.
    */
   public void require() {
     if (program == null) {
-      abort(name);
+      Require.that(false, name);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.etcdprobe.testing;
 
+import static io.etcdprobe.testing.Waits.await;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,13 +10,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A real etcd member on free ports of loopback. It is a process, which is ended by its process id.
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
  */
 public final class EtcdMember implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int ASKED_MILLIS = 2000;
 
   private final EtcdBuild build;
@@ -162,7 +162,7 @@ public final class EtcdMember implements AutoCloseable {
     List<String> gated =
         new ArrayList<>(List.of("sh", "-c", "read -r go && exec \"$@\" </dev/null", "sh"));
     gated.addAll(command);
-    return new ProcessBuilder(Priority.highest(gated))
+    return new ProcessBuilder(gated)
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
         .start();
@@ -190,12 +190,10 @@ public final class EtcdMember implements AutoCloseable {
 
   /** Waits until a member says at this URL that it is healthy. */
   public static void awaitHealthy(String url) throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!healthy(url)) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new IOException(url + " never became healthy");
-      }
-      TimeUnit.MILLISECONDS.sleep(20);
+    try {
+      await("it is healthy").until(() -> healthy(url));
+    } catch (ConditionTimeoutException late) {
+      throw new IOException(url + " never became healthy", late);
     }
   }
 
@@ -289,9 +287,7 @@ public final class EtcdMember implements AutoCloseable {
   public void halt() throws IOException, InterruptedException {
     signal("STOP");
     // Its threads stop one after the other, and the last one may still answer.
-    while (!halted()) {
-      TimeUnit.MILLISECONDS.sleep(1);
-    }
+    await("all threads have stopped").until(this::halted);
   }
 
   private boolean halted() throws IOException {

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.preflight;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,8 +35,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,7 +172,7 @@ class PreflightListenerTest {
       }
       assertThat(answerTo(bytes)).as("stranger %d", i).isEmpty();
     }
-    until(() -> listener.strangers() >= strangers);
+    await("the strangers are counted").until(() -> listener.strangers() >= strangers);
 
     assertThat(said).isEmpty();
     assertThat(who()).isEqualTo("1.0");
@@ -309,7 +308,7 @@ class PreflightListenerTest {
             .putLong(i % 2 == 0 ? watching.session() : random.nextLong());
         stranger.send(new DatagramPacket(bytes, bytes.length, address));
       }
-      until(() -> listener.strayDatagrams() > 1000);
+      await("the stray datagrams are counted").until(() -> listener.strayDatagrams() > 1000);
       stranger.setSoTimeout(200);
       assertThatThrownBy(() -> stranger.receive(new DatagramPacket(new byte[1000], 1000)))
           .isInstanceOf(SocketTimeoutException.class);
@@ -428,13 +427,5 @@ class PreflightListenerTest {
     listener.await(Duration.ofMillis(50));
 
     assertThat(said).containsExactly("the time is over");
-  }
-
-  private static void until(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime() - deadline).as("time").isNegative();
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 }

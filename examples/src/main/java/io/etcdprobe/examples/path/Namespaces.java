@@ -1,6 +1,5 @@
 package io.etcdprobe.examples.path;
 
-import io.etcdprobe.testing.Priority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -104,9 +103,7 @@ public final class Namespaces implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", prefix + name));
     command.addAll(program);
     ProcessBuilder builder =
-        new ProcessBuilder(Priority.raised(command))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     // What is for us would be taken for settings by a sidecar, which refuses those it does not
     // know.
     builder.environment().keySet().removeIf(key -> key.startsWith("ETCD_PROBE_"));

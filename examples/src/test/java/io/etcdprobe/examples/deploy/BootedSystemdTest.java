@@ -2,7 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The unit under a real systemd, which is process 1 of namespaces of its own. It has layers in
  * memory over this system's files.
  */
-@FullTier("boots systemd")
 class BootedSystemdTest {
 
   /**
@@ -120,8 +119,8 @@ class BootedSystemdTest {
   @Test
   void shouldSeeNothingOfEtcdsDataAndBeStartedAgainUnlessAPersonHasToMend(@TempDir Path scratch)
       throws Exception {
-    Tool.needRoot();
-    Tool.need("systemctl", "unshare", "setpriv");
+    Require.root();
+    Require.programs("systemctl", "unshare", "setpriv");
     Files.writeString(scratch.resolve("boot"), BOOT);
     Files.writeString(scratch.resolve("steps"), STEPS);
 

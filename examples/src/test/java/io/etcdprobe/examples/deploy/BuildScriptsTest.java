@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class BuildScriptsTest {
 
   @Test
   void shouldReleaseNoImageOfAnotherVersion(@TempDir Path directory) throws Exception {
-    Tool.need("git", "mvn");
+    Require.programs("git", "mvn");
     Files.copy(Path.of("../release"), directory.resolve("release"));
     Files.writeString(
         directory.resolve("pom.xml"),

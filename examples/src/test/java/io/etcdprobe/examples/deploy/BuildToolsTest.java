@@ -2,7 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +113,6 @@ class BuildToolsTest {
     assertThat(directory.resolve("jdk")).doesNotExist();
   }
 
-  @FullTier("compiles the program that fetches, twice")
   @ParameterizedTest
   @ValueSource(strings = {"", "no archive of Maven"})
   void shouldLeaveNothingOfAMavenThatItCouldNotFetch(String content) throws Exception {
@@ -147,7 +146,7 @@ class BuildToolsTest {
 
   @Test
   void shouldMakeAProgramStartWithAnOlderGlibc() throws Exception {
-    Tool.need("cc", "perl");
+    Require.programs("cc", "perl");
 
     Tool.Result result = older("__isoc23_strtol");
 
@@ -157,7 +156,7 @@ class BuildToolsTest {
 
   @Test
   void shouldNotTouchAProgramThatNeedsWhatIsNewInGlibc() throws Exception {
-    Tool.need("cc", "perl");
+    Require.programs("cc", "perl");
 
     Tool.Result result = older("strlcpy");
 

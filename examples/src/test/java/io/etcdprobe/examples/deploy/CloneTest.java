@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class CloneTest {
 
   @Test
   void shouldGiveWhatRootHasBuiltToTheOwnerOfTheClone() throws Exception {
-    Tool.needRoot();
+    Require.root();
     Files.setAttribute(clone, "unix:uid", USER);
 
     Tool.Result result = start();

@@ -2,7 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -61,7 +61,6 @@ class ConfigurationTest {
     variables.values().forEach(value -> assertThat(result.output()).contains(value));
   }
 
-  @FullTier("a sidecar for each manifest and family of addresses")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -94,7 +93,7 @@ class ConfigurationTest {
 
   private Tool.Result checked(String configuration, Map<String, String> variables)
       throws Exception {
-    Tool.need("openssl");
+    Require.programs("openssl");
     Path program = Tool.distribution().resolve("bin/etcd-probe");
     Path key = directory.resolve("client.key");
     Path certificate = directory.resolve("client.crt");

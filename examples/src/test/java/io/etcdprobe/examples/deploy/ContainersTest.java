@@ -1,12 +1,12 @@
 package io.etcdprobe.examples.deploy;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The images, built by podman, beside real members. */
-@FullTier("builds images and runs containers")
 class ContainersTest {
 
   /** The image that the manifests name. */
@@ -50,8 +50,8 @@ class ContainersTest {
 
   @BeforeAll
   static void build() throws Exception {
-    Tool.needRoot();
-    Tool.need("podman", "catatonit", "etcd", "openssl", "ldd");
+    Require.root();
+    Require.programs("podman", "catatonit", "etcd", "openssl", "ldd");
     ImageTest.archive(Tool.distribution());
     List<String> libraries = ImageTest.libraries(Tool.distribution());
     List<String> bases = ImageTest.images();
@@ -216,20 +216,17 @@ class ContainersTest {
         HttpRequest.newBuilder(URI.create("http://" + address + "/metrics"))
             .timeout(PATIENCE)
             .build();
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    String page = "";
     try (HttpClient http = HttpClient.newHttpClient()) {
-      while (!page.lines().toList().containsAll(List.of(lines))) {
-        if (System.nanoTime() - deadline > 0) {
-          fail(podman.run("logs", container) + "\n" + page);
-        }
-        try {
-          page = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        } catch (ConnectException notYet) {
-          // Ask again.
-        }
-        Thread.sleep(100);
-      }
+      await("the metrics")
+          .atMost(PATIENCE)
+          .ignoreExceptionsInstanceOf(ConnectException.class)
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          http.send(request, HttpResponse.BodyHandlers.ofString()).body().lines())
+                      .contains(lines));
+    } catch (ConditionTimeoutException late) {
+      throw new AssertionError(podman.run("logs", container), late);
     }
   }
 

@@ -2,14 +2,12 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The distribution, if a copy has lost a part of it. */
-@FullTier("copies the distribution, whose start LauncherTest looks at")
 class CopyTest {
 
   private static final String COMPLAINT = "starts without ";

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.export.prometheus.MetricCatalog;
-import io.etcdprobe.testing.FullTier;
 import io.prometheus.client.Collector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@FullTier("a real Prometheus answers each query of the dashboard")
 class DashboardTest {
 
   private static final int COLUMNS = 24;

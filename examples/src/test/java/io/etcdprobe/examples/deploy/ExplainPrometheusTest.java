@@ -7,7 +7,6 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Status;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.explain.log.HistoryReader;
 import java.net.Proxy;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code explain --prometheus} with real servers, which have two clusters with the same names. */
-@FullTier("a real Prometheus")
 class ExplainPrometheusTest {
 
   private static final int STEP = 30;
@@ -38,7 +36,7 @@ class ExplainPrometheusTest {
   @TempDir Path directory;
 
   static List<PrometheusRelease> releases() throws Exception {
-    return PrometheusRelease.ofTier();
+    return PrometheusRelease.all();
   }
 
   private static void series(

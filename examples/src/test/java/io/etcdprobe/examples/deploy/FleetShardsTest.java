@@ -7,8 +7,7 @@ import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code fleet.yml} with two etcd-probes, a pair of Prometheus servers and real clusters. */
-@FullTier("two Prometheus servers and real clusters")
 @Timeout(180)
-@HighPriority
 class FleetShardsTest {
 
   private static final int CLUSTERS = 4;
@@ -38,7 +35,7 @@ class FleetShardsTest {
 
   @Test
   void shouldSpreadClustersOverProbesAndCountEachOnce() throws Exception {
-    Tool.need("etcd");
+    Require.programs("etcd");
     PrometheusRelease release = PrometheusRelease.all().getFirst();
     try (Cleanup cleanup = new Cleanup("fleet")) {
       List<String> members = new ArrayList<>();

@@ -2,7 +2,6 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sidecar with a heap that is too small. */
-@FullTier("waits until a heap is full")
 class HeapTest {
 
   /**
@@ -52,7 +50,6 @@ class HeapTest {
             "sh",
             "-c",
             """
-            renice -8 $$ >/dev/null 2>&1 || :
             "$1" sidecar --listen=127.0.0.1:0 --endpoints=http://127.0.0.1:1 --probe-dir="$2" >"$3" 2>&1 &
             """
                 + Tool.UNTIL_IT_RUNS,

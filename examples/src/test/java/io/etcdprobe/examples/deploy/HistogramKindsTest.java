@@ -1,10 +1,9 @@
 package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * at all. The rules say the same of a disk in each form, and in the last case that they see
  * nothing.
  */
-@FullTier("a real Prometheus")
 class HistogramKindsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -68,7 +66,7 @@ class HistogramKindsTest {
             .filter(each -> !each.version().startsWith("2."))
             .findFirst()
             .orElse(null);
-    assumeTrue(release != null, "needs Prometheus 3.4 or later");
+    Require.that(release != null, " Prometheus 3.4 or later");
     try (EtcdPage members = new EtcdPage();
         SidecarPage sidecar = new SidecarPage();
         PrometheusServer without = server(release, "without", members, sidecar);

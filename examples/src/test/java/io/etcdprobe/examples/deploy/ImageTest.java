@@ -2,10 +2,9 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,11 +75,10 @@ class ImageTest {
         .isEqualTo(environment);
   }
 
-  @FullTier("a file system of its own")
   @Test
   void shouldRunOnGlibcAloneWithoutShellAndWithoutRoot(@TempDir Path directory) throws Exception {
-    Tool.needRoot();
-    Tool.need("unshare", "setpriv", "ldd");
+    Require.root();
+    Require.programs("unshare", "setpriv", "ldd");
     assumeFalse(
         "Debian".equals(System.getProperty("java.vendor")),
         "the images take a runtime of another JDK: Debian's needs libstdc++ and zlib too");
@@ -116,8 +114,6 @@ class ImageTest {
         mount -t tmpfs none /dev/shm
         mount -o remount,ro "$root"
         ! touch "$root/opt/etcd-probe-was-here" 2>/dev/null || echo "it is writable"
-        # The sidecar has little time for its end, and would lose the processor to other tests.
-        renice -8 $$ >/dev/null 2>&1 || :
         export %4$s JAVA_TOOL_OPTIONS=-XX:+UseG1GC JDK_JAVA_OPTIONS=-javaagent:/no.jar _JAVA_OPTIONS=-Xmx9m
         setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %2$s --version
         setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %3$s sidecar \\
@@ -155,7 +151,7 @@ class ImageTest {
   /** The archive of the distribution. */
   static Path archive(Path distribution) {
     Path archive = distribution.getParent().resolveSibling(distribution.getFileName() + ".tar.gz");
-    assumeTrue(Files.exists(archive), "needs " + archive.getFileName());
+    Require.that(Files.exists(archive), "" + archive.getFileName());
     return archive;
   }
 

@@ -3,7 +3,6 @@ package io.etcdprobe.examples.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.etcdprobe.testing.Require;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -358,7 +358,7 @@ class KubernetesTest {
 
   /** The pod of etcd after {@code kubeadm --patches}. */
   static String etcdWithSidecar() throws Exception {
-    Tool.need("kubectl");
+    Require.programs("kubectl");
     Tool.Result patched =
         Tool.run(
             "kubectl",
@@ -377,13 +377,13 @@ class KubernetesTest {
   }
 
   private static String kustomized(String overlay) throws Exception {
-    Tool.need("kubectl");
+    Require.programs("kubectl");
     String built = BUILT.get(overlay);
     if (built == null) {
       // Older versions do not know "patches" with a target.
-      assumeTrue(
+      Require.that(
           Tool.run("kubectl", "version", "--client").output().contains("Kustomize Version: v5"),
-          "needs kubectl 1.27 or later");
+          "kubectl 1.27 or later");
       Tool.Result result = Tool.run("kubectl", "kustomize", DIRECTORY.resolve(overlay).toString());
       assertThat(result.status()).as(result.output()).isZero();
       built = result.output();

@@ -1,8 +1,9 @@
 package io.etcdprobe.examples.deploy;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -201,8 +202,8 @@ class LauncherTest {
 
   @Test
   void shouldSayThatTheProcessMayNotHaveTheThreads() throws Exception {
-    Tool.needRoot();
-    Tool.need("setpriv", "prlimit");
+    Require.root();
+    Require.programs("setpriv", "prlimit");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
     Said said =
@@ -225,8 +226,8 @@ class LauncherTest {
   @ValueSource(ints = {1, 5, 12})
   void shouldLetASupervisorStartAServiceAgainForWhichThereAreNoThreads(int threads)
       throws Exception {
-    Tool.needRoot();
-    Tool.need("setpriv", "prlimit");
+    Require.root();
+    Require.programs("setpriv", "prlimit");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
     Said said =
@@ -245,7 +246,6 @@ class LauncherTest {
   }
 
   /** The shell makes and removes the folder, as this JVM may not know such names either. */
-  @FullTier("starts the packaged command five times")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -303,8 +303,8 @@ class LauncherTest {
 
   @Test
   void shouldStartInAFolderOfSomebodyElse() throws Exception {
-    Tool.needRoot();
-    Tool.need("setpriv");
+    Require.root();
+    Require.programs("setpriv");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
 
     Said said =
@@ -332,13 +332,8 @@ class LauncherTest {
             .redirectOutput(directory.resolve("said").toFile())
             .start();
     try {
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-      while (isEmpty(probed)) {
-        assertThat(process.isAlive() && deadline - System.nanoTime() > 0)
-            .as(Files.readString(directory.resolve("said")))
-            .isTrue();
-        Thread.sleep(20);
-      }
+      await("it writes or exits").until(() -> !isEmpty(probed) || !process.isAlive());
+      assertThat(process.isAlive()).as(Files.readString(directory.resolve("said"))).isTrue();
 
       assertThat(process.children()).isEmpty();
       process.destroyForcibly();

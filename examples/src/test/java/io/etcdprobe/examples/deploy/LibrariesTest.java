@@ -2,7 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,13 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The libraries of the distribution, of which the build leaves out what our code cannot reach. */
-@FullTier("only the full run cuts the libraries")
 class LibrariesTest {
 
   @Test
   void shouldLogInToAMemberWithCertificatesAndReadItsPackedLog(@TempDir Path directory)
       throws Exception {
-    Tool.need("etcd", "etcdctl", "openssl", "zstd", "xz");
+    Require.programs("etcd", "etcdctl", "openssl", "zstd", "xz");
     Certificates.makeAsKubeadm(directory, "127.0.0.1");
 
     Tool.Result result =

@@ -1,5 +1,6 @@
 package io.etcdprobe.examples.deploy;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,10 +9,8 @@ import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -33,9 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * real member with the distribution's sidecar beside it: while the member is well, and after it was
  * stopped.
  */
-@FullTier("real clusters that are stopped")
 @Timeout(180)
-@HighPriority
 class MonitorsTest {
 
   private static final Path ICINGA = Path.of("icinga");
@@ -49,9 +45,6 @@ class MonitorsTest {
   /** Node-problem-detector reads no more of the output (maxCustomPluginBufferBytes). */
   private static final int MOST_READ = 4096;
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
   @TempDir(factory = MemoryDirectory.class)
   Path directory;
 
@@ -64,7 +57,7 @@ class MonitorsTest {
 
   @Test
   void shouldTellIcingaNagiosAndNodeProblemDetectorHowTheMemberIs() throws Exception {
-    Tool.need("etcd");
+    Require.programs("etcd");
     Path installed = Tool.distribution();
     try (Cleanup cleanup = new Cleanup("monitors")) {
       EtcdMember member =
@@ -80,9 +73,10 @@ class MonitorsTest {
 
       Checked well = until(icinga, checked -> checked.status == 0);
       assertThat(well.output).startsWith("OK: m1 is the leader in term ").contains(" | '");
-      assertThat(nagios.run().output).startsWith("OK: m1 is the leader");
-      assertThat(nagios.run().status).isZero();
-      assertThat(detector.run()).isEqualTo(new Checked(0, briefly(well.output)));
+      assertThat(until(nagios, checked -> checked.status == 0).output)
+          .startsWith("OK: m1 is the leader");
+      assertThat(until(detector, checked -> checked.status == 0).output)
+          .isEqualTo(briefly(well.output));
 
       member.close();
       Checked gone = until(icinga, checked -> checked.status == 1 || checked.status == 2);
@@ -118,7 +112,7 @@ class MonitorsTest {
 
   @Test
   void shouldBeAConfigurationThatIcingaTakes() throws Exception {
-    Tool.need("icinga2");
+    Require.programs("icinga2");
     Path whole = directory.resolve("icinga2.conf");
     Files.writeString(
         whole,
@@ -161,16 +155,11 @@ class MonitorsTest {
     cleanup.own(() -> Cleanup.end(sidecar));
   }
 
-  private static Checked until(Check check, Predicate<Checked> wanted) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
-    Checked checked = check.run();
-    while (!wanted.test(checked)) {
-      assertThat(deadline - System.nanoTime()).as(checked.output).isPositive();
-      // Each check starts a JVM.
-      LockSupport.parkNanos(PAUSE_NANOS);
-      checked = check.run();
-    }
-    return checked;
+  private static Checked until(Check check, Predicate<Checked> wanted) {
+    // Each check starts a JVM, so it polls slowly.
+    return await("the check's status")
+        .pollInterval(Duration.ofMillis(500))
+        .until(check::run, wanted);
   }
 
   private static Checked icinga(String service, Path installed, int port) throws Exception {
@@ -225,7 +214,7 @@ class MonitorsTest {
                         .replace(INSTALLED, installed + "/")
                         .replace(":9579", ":" + port)));
     ProcessBuilder command =
-        new ProcessBuilder(Priority.highest(words)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
     command.environment().put("HOST_IP", "127.0.0.1");
     long start = System.nanoTime();
     Process process = command.start();

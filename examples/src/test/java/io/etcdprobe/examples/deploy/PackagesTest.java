@@ -1,9 +1,8 @@
 package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
  * Installs the Debian and the RPM package as a person does: into this system, but with layers in
  * memory over its folders, which are gone with the process.
  */
-@FullTier("installs the packages, which only the full run builds")
 class PackagesTest {
 
   /** Puts layers over the folders that a package writes to, then runs the steps after it. */
@@ -52,13 +50,13 @@ class PackagesTest {
 
   @BeforeEach
   void needWhatLayersTake() {
-    Tool.needRoot();
-    Tool.need("unshare");
+    Require.root();
+    Require.programs("unshare");
   }
 
   @Test
   void shouldInstallUpgradeRunAndRemoveTheDebianPackage() throws Exception {
-    Tool.need("dpkg", "dpkg-deb");
+    Require.programs("dpkg", "dpkg-deb");
     Tool.Result result =
         inLayers(
             packaged("_amd64.deb", "_arm64.deb"),
@@ -103,7 +101,7 @@ class PackagesTest {
 
   @Test
   void shouldInstallRunAndRemoveTheRpmPackage() throws Exception {
-    Tool.need("rpm");
+    Require.programs("rpm");
     Tool.Result result =
         inLayers(
             packaged(".x86_64.rpm", ".aarch64.rpm"),
@@ -139,9 +137,6 @@ class PackagesTest {
 
   private static Tool.Result inLayers(Path file, String steps) throws Exception {
     return Tool.run(
-        // The package makes its caches with nice 19, which gets no processor beside other tests.
-        "nice",
-        "--adjustment=-19",
         "unshare",
         "--mount",
         "--propagation=private",
@@ -158,7 +153,7 @@ class PackagesTest {
     Path target = Tool.distribution().getParent().getParent();
     try (Stream<Path> files = Files.list(target)) {
       List<Path> found = files.filter(file -> file.toString().endsWith(ending)).toList();
-      assumeTrue(!found.isEmpty(), "needs the " + ending + " of the build");
+      Require.that(!found.isEmpty(), "the " + ending + " of the build");
       return found.getFirst();
     }
   }

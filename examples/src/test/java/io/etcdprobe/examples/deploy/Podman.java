@@ -3,6 +3,7 @@ package io.etcdprobe.examples.deploy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class Podman implements AutoCloseable {
         runtime = "%s"
         lock_type = "file"
         """
-            .formatted(Tool.installed("runc") ? "runc" : "crun"));
+            .formatted(Require.onPath("runc") ? "runc" : "crun"));
   }
 
   /** Makes an image of these programs and libraries, and of what the programs are linked with. */

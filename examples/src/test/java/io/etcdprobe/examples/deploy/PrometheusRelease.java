@@ -1,7 +1,6 @@
 package io.etcdprobe.examples.deploy;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +22,10 @@ public record PrometheusRelease(String version, String prometheus, String promto
   private static final String VARIABLE = "ETCD_PROBE_PROMETHEUS_DIRS";
   private static final Pattern VERSION = Pattern.compile("version (\\d+[.\\d]*)");
 
-  /** All that are available. If there is none, the test is visibly skipped. */
+  /** Returns all that are available, and requires at least one. */
   public static List<PrometheusRelease> all() throws Exception {
     List<PrometheusRelease> releases = new ArrayList<>();
-    if (Tool.installed("prometheus") && Tool.installed("promtool")) {
+    if (Require.onPath("prometheus") && Require.onPath("promtool")) {
       releases.add(of("prometheus", "promtool"));
     }
     for (String folder : Optional.ofNullable(System.getenv(VARIABLE)).orElse("").split(":", -1)) {
@@ -43,13 +42,8 @@ public record PrometheusRelease(String version, String prometheus, String promto
         }
       }
     }
-    assumeFalse(releases.isEmpty(), "needs prometheus and promtool");
+    Require.that(!releases.isEmpty(), " prometheus and promtool");
     return releases;
-  }
-
-  /** The first of them, and all with {@code ./verify --full}. */
-  static List<PrometheusRelease> ofTier() throws Exception {
-    return System.getProperty("full") == null ? all().subList(0, 1) : all();
   }
 
   private static PrometheusRelease of(String prometheus, String promtool) throws Exception {

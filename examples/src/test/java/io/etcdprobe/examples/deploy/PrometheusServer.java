@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Waits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /** A real Prometheus on a free port of the loopback interface. */
 public final class PrometheusServer implements AutoCloseable {
@@ -68,12 +71,14 @@ public final class PrometheusServer implements AutoCloseable {
   /** Polls until the condition is true. */
   public void await(Duration patience, BooleanSupplier holds)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + patience.toNanos();
-    while (!holds.getAsBoolean()) {
-      if (!process.isAlive() || deadline - System.nanoTime() < 0) {
-        throw new IOException("not within " + patience + "; " + Files.readString(log));
-      }
-      Thread.sleep(POLL_MILLIS);
+    try {
+      Waits.await("Prometheus")
+          .atMost(patience)
+          .pollInterval(Duration.ofMillis(POLL_MILLIS))
+          .failFast("Prometheus exited", () -> !process.isAlive())
+          .until(holds::getAsBoolean);
+    } catch (ConditionTimeoutException | TerminalFailureException failed) {
+      throw new IOException("not within " + patience + "; " + Files.readString(log), failed);
     }
   }
 

@@ -3,7 +3,6 @@ package io.etcdprobe.examples.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ class RulesTest {
   }
 
   private static List<PrometheusRelease> releases() throws Exception {
-    return PrometheusRelease.ofTier();
+    return PrometheusRelease.all();
   }
 
   @ParameterizedTest
@@ -91,7 +90,6 @@ class RulesTest {
   }
 
   /** Many sites give each target a label with its host or its zone. */
-  @FullTier("plays the tests of all rules a second time")
   @Test
   void shouldJudgeAlikeWhereEachTargetHasALabelOfItsOwn(@TempDir Path directory) throws Exception {
     String promtool = PrometheusRelease.all().getFirst().promtool();

@@ -1,10 +1,10 @@
 package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class SbomTest {
   void listsTheBundledJavaRuntime() throws Exception {
     Path home = Tool.distribution();
     Path file = home.resolve("sbom.cdx.json");
-    assumeTrue(Files.exists(file), "Maven makes no SBOM offline");
+    Require.that(Files.exists(file), "the SBOM, which Maven does not make offline");
     JsonNode sbom = new ObjectMapper().readTree(file.toFile());
     String running = Tool.run(home.resolve("runtime/bin/java").toString(), "-version").output();
 

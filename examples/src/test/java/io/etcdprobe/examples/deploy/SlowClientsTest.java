@@ -1,10 +1,10 @@
 package io.etcdprobe.examples.deploy;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.etcdprobe.testing.Waits.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -23,16 +23,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged sidecar with its own heap, and strangers who take all that a stranger can take. */
-@FullTier("fills the heap of a real sidecar")
 class SlowClientsTest {
 
   /** As many as the listener has at a time. */
@@ -46,22 +45,22 @@ class SlowClientsTest {
   @Test
   void shouldJudgeAndAnswerWhileStrangersLeaveTheirRequestsUnfinished(@TempDir Path directory)
       throws Exception {
-    Tool.need("openssl");
+    Require.programs("openssl");
     Path certificate = directory.resolve("tls.crt");
     Certificates.make("localhost", directory.resolve("tls.key"), certificate);
     SSLContext tls = trusting(certificate);
     Process sidecar = start(directory);
     try (HttpClient known = HttpClient.newBuilder().sslContext(tls).build()) {
-      await(sidecar, "its first judgement", () -> judgedAfter(known, Instant.EPOCH));
+      whileAlive(sidecar, "its first judgement").until(() -> judgedAfter(known, Instant.EPOCH));
 
       takeAllConnections(tls);
 
       Instant taken = Instant.now();
-      await(sidecar, "a judgement for a known client", () -> judgedAfter(known, taken));
+      whileAlive(sidecar, "a judgement for a known client").until(() -> judgedAfter(known, taken));
       takeAllConnections(tls);
       try (HttpClient late = HttpClient.newBuilder().sslContext(tls).build()) {
         Instant again = Instant.now();
-        await(sidecar, "a judgement for a new client", () -> judgedAfter(late, again));
+        whileAlive(sidecar, "a judgement for a new client").until(() -> judgedAfter(late, again));
       }
     } finally {
       for (Socket stranger : strangers) {
@@ -117,25 +116,6 @@ class SlowClientsTest {
     }
   }
 
-  private interface Condition {
-    boolean holds() throws IOException, InterruptedException;
-  }
-
-  private static void await(Process sidecar, String what, Condition condition) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    boolean holds = false;
-    while (!holds) {
-      assertThat(sidecar.isAlive()).as("the sidecar lives").isTrue();
-      assertThat(System.nanoTime() - deadline).as("nanoseconds too late: " + what).isNegative();
-      try {
-        holds = condition.holds();
-      } catch (IOException refused) {
-        holds = false;
-      }
-      LockSupport.parkNanos(10_000_000);
-    }
-  }
-
   private boolean judgedAfter(HttpClient client, Instant time)
       throws IOException, InterruptedException {
     HttpResponse<String> status =
@@ -162,5 +142,12 @@ class SlowClientsTest {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, trust.getTrustManagers(), null);
     return context;
+  }
+
+  private static ConditionFactory whileAlive(Process sidecar, String what) {
+    return await(what)
+        .atMost(PATIENCE)
+        .failFast("the sidecar exited", () -> !sidecar.isAlive())
+        .ignoreExceptionsInstanceOf(IOException.class);
   }
 }

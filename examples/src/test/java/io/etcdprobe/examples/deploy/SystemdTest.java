@@ -2,8 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@HighPriority
 class SystemdTest {
 
   private static final Path UNIT = Path.of("systemd/etcd-probe.service");
@@ -33,7 +31,7 @@ class SystemdTest {
   @ValueSource(
       strings = {"systemd/etcd-probe.service", "rolling-restart/etcd-hold-shutdown.service"})
   void shouldBeAUnitThatSystemdTakes(String file, @TempDir Path directory) throws Exception {
-    Tool.need("systemd-analyze");
+    Require.programs("systemd-analyze");
     Path unit = directory.resolve(Path.of(file).getFileName());
     Files.writeString(
         unit,
@@ -47,7 +45,7 @@ class SystemdTest {
 
   @Test
   void shouldBeExposedToLittle() throws Exception {
-    Tool.need("systemd-analyze");
+    Require.programs("systemd-analyze");
 
     Tool.Result result =
         Tool.run(
@@ -62,10 +60,9 @@ class SystemdTest {
     assertThat(result.output()).contains("Overall exposure level");
   }
 
-  @FullTier("runs that systemd's limits hold")
   @Test
   void shouldAllowEverySystemCallThatARunMakes(@TempDir Path directory) throws Exception {
-    Tool.need("systemd-analyze", "strace");
+    Require.programs("systemd-analyze", "strace");
     Path counts = directory.resolve("counts");
     Path probed = Files.createDirectory(directory.resolve("probed"));
     String script =
@@ -101,11 +98,10 @@ class SystemdTest {
     assertThat(allowed).doesNotContain("mount", "setuid", "ptrace", "bpf");
   }
 
-  @FullTier("runs that systemd's limits hold")
   @Test
   void shouldRunWithNothingWritableButItsDirectory(@TempDir Path directory) throws Exception {
-    Tool.needRoot();
-    Tool.need("unshare", "setpriv");
+    Require.root();
+    Require.programs("unshare", "setpriv");
     String script =
         """
         set -eu

@@ -1,12 +1,10 @@
 package io.etcdprobe.examples.deploy;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -42,26 +40,10 @@ public final class Tool {
    */
   public record Result(int status, String output) {}
 
-  public static boolean installed(String program) {
-    return Arrays.stream(System.getenv("PATH").split(":", -1))
-        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-  }
-
-  /** Visibly skips a test if a program is missing. */
-  public static void need(String... programs) {
-    for (String program : programs) {
-      assumeTrue(installed(program), "needs " + program);
-    }
-  }
-
-  public static void needRoot() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
-  }
-
-  /** The distribution that the build has made. Skips the test if there is none. */
+  /** Returns the distribution that the build has made, and requires that there is one. */
   public static Path distribution() throws IOException {
     Path current = Path.of("../probe-cli/target/dist/current");
-    assumeTrue(Files.isDirectory(current), "needs the packaged distribution");
+    Require.that(Files.isDirectory(current), "the packaged distribution (run ./verify)");
     return current.toRealPath();
   }
 

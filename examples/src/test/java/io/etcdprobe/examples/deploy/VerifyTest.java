@@ -1,7 +1,5 @@
 package io.etcdprobe.examples.deploy;
 
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -59,7 +57,8 @@ class VerifyTest {
     Files.writeString(clone.resolve("build/tools.sh"), "tools() { :; }\n");
     script(clone.resolve("build/newer-peers"), "");
     script(clone.resolve("build/test-times"), "echo no times");
-    script(clone.resolve("build/untested-classes"), "");
+    Files.copy(
+        SOURCE.resolve("build/install-test-tools"), clone.resolve("build/install-test-tools"));
     script(path.resolve("mvn"), "echo '[INFO] BUILD SUCCESS'");
   }
 
@@ -98,7 +97,7 @@ class VerifyTest {
     assertThat(result.status()).isEqualTo(3);
   }
 
-  /** Neither root nor apt: it goes on without the tools. */
+  /** It installs nothing, and goes on without the tools. */
   @Test
   void shouldSayInOneLineWhichToolsAreMissing() throws Exception {
     Tool.Result result = verify();
@@ -107,29 +106,9 @@ class VerifyTest {
         .singleElement()
         .asString()
         .startsWith("verify: missing prometheus ")
-        .endsWith("tests that need them will be skipped; install them as root");
+        .endsWith("some tests need them. Run: sudo build/install-test-tools");
     assertThat(result.output()).contains("BUILD SUCCESS");
     assertThat(result.status()).isZero();
-  }
-
-  @Test
-  void shouldNameAShippedClassThatNoTestLoaded() throws Exception {
-    Path check = clone.resolve("build/untested-classes");
-    Files.copy(SOURCE.resolve("build/untested-classes"), check, REPLACE_EXISTING, COPY_ATTRIBUTES);
-    for (String module : List.of("fsync-bench", "etcd-watch", "exporters", "probe-cli")) {
-      Files.createDirectories(clone.resolve(module + "/target/classes"));
-    }
-    Path classes = Files.createDirectories(clone.resolve("probe-core/target/classes/io/etcdprobe"));
-    for (String name : List.of("Used", "Used$1", "Unused", "package-info")) {
-      Files.createFile(classes.resolve(name + ".class"));
-    }
-    Path log = Files.createDirectories(clone.resolve("target/loaded")).resolve("1.log");
-    Files.writeString(log, "[0.1s][info][class,load] io.etcdprobe.Used source: file:/x\n");
-
-    Tool.Result result = Tool.run(check.toString());
-
-    assertThat(result.output()).endsWith("add one: io.etcdprobe.Unused\n").hasLineCount(1);
-    assertThat(result.status()).isOne();
   }
 
   private void refused(String reason, String... arguments) throws Exception {

@@ -9,8 +9,7 @@ import io.etcdprobe.examples.lab.scenario.ScenarioFile;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoring;
 import io.etcdprobe.testing.EtcdBuild;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A play on a real cluster, with a watchdog that always says the same. */
-@FullTier("a real cluster on loop devices")
-@HighPriority
 class PlayTest {
 
   private static final String SCENARIO =
@@ -37,6 +34,8 @@ class PlayTest {
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
   void stopsALeaderAndSeesAnotherElectedAndLeavesNothingBehind(@TempDir Path directory)
       throws Exception {
+    Require.root();
+    Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
     Optional<String> missing = Lab.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     EtcdBuild build = EtcdBuild.onPath();

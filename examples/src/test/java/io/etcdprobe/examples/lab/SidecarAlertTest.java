@@ -15,8 +15,7 @@ import io.etcdprobe.examples.lab.cluster.Member;
 import io.etcdprobe.examples.lab.cluster.Scratch;
 import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
  * real Prometheus. Prometheus scrapes the sidecar with TLS and a password, and judges by the rules
  * that we ship, only without their waiting times.
  */
-@FullTier("a real Prometheus waits for a slow disk")
-@HighPriority
 class SidecarAlertTest {
 
   private static final int DISK_MIB = 300;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  /** The kernel's weight for nice -18, which the members of other tests have. */
-  private static final int CPU_SHARES = 56_483;
 
   /** A single member has no leadership to lose, so this is all that a long stall costs it. */
   private static final String ALERT = "EtcdProbeDiskStallDelaysHeartbeats";
@@ -60,16 +54,18 @@ class SidecarAlertTest {
   @Test
   @Timeout(value = 120, unit = TimeUnit.SECONDS)
   void shouldAlertWhenTheDiskUnderAMemberBecomesSlow(@TempDir Path directory) throws Exception {
+    Require.root();
+    Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
     Optional<String> missing = Lab.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
-    Tool.need("etcd", "openssl");
+    Require.programs("etcd", "openssl");
     Path program = Tool.distribution().resolve("bin/etcd-probe");
     try (Cleanup cleanup = new Cleanup("alert")) {
       Scratch scratch = cleanup.own(new Scratch(Files.createDirectory(directory.resolve("lab"))));
       LoopDisk disk =
           cleanup.own(new LoopDisk(scratch.directory(), "m1", LoopDisk.FileSystem.EXT4, DISK_MIB));
       Group group = cleanup.own(new Group(scratch.name(), "m1"));
-      group.setWeightOfRun(CPU_SHARES);
+
       Member member = startMember(cleanup, scratch, disk, group);
       int port = FreePorts.one();
       startSidecar(cleanup, program, directory, member, port);

@@ -1,11 +1,12 @@
 package io.etcdprobe.examples.path;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.deploy.Tool;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Plays faults on real network paths between two listeners, and looks whether preflight names each
  * one with its direction and blames nothing else.
  */
-@FullTier("faults of paths in network namespaces")
 class PathsTest {
 
   /** Plays at a time: they mostly wait, but each starts three processes at once. */
@@ -44,8 +43,8 @@ class PathsTest {
 
   @BeforeAll
   static void prepare() throws Exception {
-    Tool.needRoot();
-    Tool.need("ip", "nft", "tc", "cc");
+    Require.root();
+    Require.programs("ip", "nft", "tc", "cc");
     program = Tool.distribution().resolve("bin/etcd-probe").toString();
     relay = scratch.resolve("relay");
     Process compiled =
@@ -145,23 +144,14 @@ class PathsTest {
   private static void listen(Namespaces net, String name, String token, Path folder)
       throws IOException {
     Path log = folder.resolve("listen-" + name);
-    Process listener =
-        net.start(
-            name,
-            log,
-            List.of(
-                program,
-                "preflight",
-                "listen",
-                "--token-file=" + scratch.resolve(token),
-                "--for=10m"));
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!Files.readString(log).contains("listening on 2380 and 2379")) {
-      assertThat(listener.isAlive() && System.nanoTime() - deadline < 0)
-          .as(Files.readString(log))
-          .isTrue();
-      LockSupport.parkNanos(20_000_000);
-    }
+    net.start(
+        name,
+        log,
+        List.of(
+            program, "preflight", "listen", "--token-file=" + scratch.resolve(token), "--for=10m"));
+    await("it listens")
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(log).content().contains("listening on 2380 and 2379"));
   }
 
   private static List<String> complaints(Play play, JsonNode report) {

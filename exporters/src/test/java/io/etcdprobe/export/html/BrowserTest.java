@@ -1,12 +1,11 @@
 package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.Listeners;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shows the page in a real browser, from the real listener, under its real policy. */
-@FullTier("a browser shows the pages")
 class BrowserTest {
 
   @TempDir(cleanup = CleanupMode.NEVER)
@@ -22,7 +20,7 @@ class BrowserTest {
 
   @BeforeAll
   static void needChromium() {
-    assumeTrue(Chromium.isThere(), "chromium is not installed");
+    Require.programs("chromium");
   }
 
   @Test

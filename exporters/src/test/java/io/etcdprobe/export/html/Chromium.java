@@ -1,11 +1,9 @@
 package io.etcdprobe.export.html;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -21,11 +19,6 @@ public final class Chromium {
   public record Shown(String document, String log) {}
 
   private Chromium() {}
-
-  public static boolean isThere() {
-    return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromium")));
-  }
 
   public static Shown show(String url, Path directory, String... options)
       throws IOException, InterruptedException {

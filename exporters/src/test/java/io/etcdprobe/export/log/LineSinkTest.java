@@ -1,5 +1,6 @@
 package io.etcdprobe.export.log;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,13 +27,15 @@ class LineSinkTest {
     Files.writeString(file, "before\n");
     try (LineSink sink = LineSink.append("events", file, said::add)) {
       sink.offer("one");
-      until(() -> Files.readString(file).equals("before\none\n"));
+      await("the line is written").until(() -> Files.readString(file).equals("before\none\n"));
       Files.move(file, scratch.resolve("events.1"));
       sink.offer("two");
-      until(() -> Files.readString(scratch.resolve("events.1")).endsWith("two\n"));
+      await("the line is written")
+          .until(() -> Files.readString(scratch.resolve("events.1")).endsWith("two\n"));
       sink.reopen();
       sink.offer("three");
-      until(() -> Files.exists(file) && Files.readString(file).equals("three\n"));
+      await("the line is written")
+          .until(() -> Files.exists(file) && Files.readString(file).equals("three\n"));
     }
 
     assertThat(scratch.resolve("events.1")).hasContent("before\none\ntwo\n");
@@ -45,14 +47,14 @@ class LineSinkTest {
     Path file = Files.writeString(scratch.resolve("record"), "whole\nto");
     try (LineSink sink = LineSink.append("record", file, said::add)) {
       sink.offer("one");
-      until(() -> Files.readString(file).endsWith("one\n"));
+      await("the line is written").until(() -> Files.readString(file).endsWith("one\n"));
       assertThat(file).content().isEqualTo("whole\nto\none\n");
 
       Files.delete(file);
       Files.writeString(file, "rest");
       sink.reopen();
       sink.offer("two");
-      until(() -> Files.readString(file).endsWith("two\n"));
+      await("the line is written").until(() -> Files.readString(file).endsWith("two\n"));
       assertThat(file).content().isEqualTo("rest\ntwo\n");
     }
   }
@@ -64,10 +66,11 @@ class LineSinkTest {
     try (LineSink sink = LineSink.appendLater("events", file, said::add)) {
       assertThat(said).singleElement().asString().endsWith(file.getParent() + " does not exist");
       sink.offer("lost");
-      until(() -> sink.dropped() == 1);
+      await("the line is dropped").until(() -> sink.dropped() == 1);
       Files.createDirectory(scratch.resolve("later"));
       sink.offer("one");
-      until(() -> Files.exists(file) && Files.readString(file).equals("one\n"));
+      await("the line is written")
+          .until(() -> Files.exists(file) && Files.readString(file).equals("one\n"));
     }
 
     assertThat(said).hasSize(2).last().asString().startsWith("are written again; 1 lines");
@@ -79,8 +82,8 @@ class LineSinkTest {
     try (LineSink sink = LineSink.append("seldom-written", file, said::add)) {
       for (String line : List.of("one", "two")) {
         sink.offer(line);
-        until(() -> Files.readString(file).endsWith(line + "\n"));
-        until(() -> threads("seldom-written") == 0);
+        await("the line is written").until(() -> Files.readString(file).endsWith(line + "\n"));
+        await("its thread exits").until(() -> threads("seldom-written") == 0);
       }
       assertThat(sink.dropped()).isZero();
       sink.offer("last");
@@ -138,23 +141,11 @@ class LineSinkTest {
       for (int i = 0; i < 10; i++) {
         sink.offer("line");
       }
-      until(() -> sink.dropped() == 10);
+      await("the lines are dropped").until(() -> sink.dropped() == 10);
       sink.close();
     }
 
     assertThat(said).hasSize(1);
     assertThat(said.getFirst()).startsWith("cannot be written and are lost, but counted");
-  }
-
-  private interface Condition {
-    boolean holds() throws Exception;
-  }
-
-  private static void until(Condition condition) throws Exception {
-    long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-    while (!condition.holds()) {
-      assertThat(System.nanoTime() - deadline).as("time").isNegative();
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }

@@ -1,18 +1,16 @@
 package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.SidecarReports;
-import java.io.File;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,10 +26,7 @@ class PromtoolTest {
 
   @BeforeAll
   static void needPromtool() {
-    boolean there =
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assumeTrue(there, "promtool is not installed (Debian package prometheus)");
+    Require.programs("promtool");
   }
 
   static Stream<SidecarReport> reports() {

@@ -1,14 +1,13 @@
 package io.etcdprobe.export.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.Preflights;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.html.Chromium;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Opens the page in a real browser, as wide as a telephone and as wide as a desk. */
-@FullTier("a browser shows the pages")
 class ReportInBrowserTest {
 
   private static final int TELEPHONE = 360;
@@ -28,7 +26,7 @@ class ReportInBrowserTest {
 
   @BeforeAll
   static void needChromium() {
-    assumeTrue(Chromium.isThere(), "chromium is not installed");
+    Require.programs("chromium");
   }
 
   @Test

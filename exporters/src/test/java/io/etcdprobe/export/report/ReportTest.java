@@ -10,7 +10,6 @@ import io.etcdprobe.export.Preflights;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;
-import io.etcdprobe.testing.FullTier;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -260,7 +259,6 @@ class ReportTest {
         .contains("### \u2715 Fail: disk under `/var/lib/etcd`", "| longest stall | 2 s |");
   }
 
-  @FullTier("makes thousands of pages; DiskReaderTest and CompareJsonTest read such documents")
   @Test
   void shouldShowOrRefuseAnyValueInAnyPlace() throws Exception {
     int shown = 0;

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.export.server.WebConfig.ClientAuth;
-import java.io.File;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -302,10 +301,7 @@ class ExporterToolkitTest {
   @ParameterizedTest
   @MethodSource("cases")
   void shouldSayOfTheToolkitWhatItDoes(Case theCase) throws Exception {
-    assumeTrue(
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
-        "promtool is not installed (Debian package prometheus)");
+    Require.programs("promtool");
     if (PROMTOOL.isEmpty()) {
       askPromtool();
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.server;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -246,7 +247,7 @@ class HttpListenerTest {
       for (Socket socket : flood) {
         socket.close();
       }
-      Listeners.await("an answer after the flood", () -> answers(flooded));
+      await("an answer after the flood").until(() -> answers(flooded));
     }
   }
 
@@ -332,9 +333,9 @@ class HttpListenerTest {
   void shouldKeepOnlySoManyBytesOfAnswersThatNobodyReads() throws Exception {
     try (HttpListener small = limited(new ServerLimits(8, 32, 1))) {
       try (NeverReading _ = new NeverReading(small.address())) {
-        Listeners.await("a refusal", () -> Listeners.get(small, "/metrics").statusCode() == 503);
+        await("a refusal").until(() -> Listeners.get(small, "/metrics").statusCode() == 503);
       }
-      Listeners.await("an answer", () -> Listeners.get(small, "/metrics").statusCode() == 200);
+      await("an answer").until(() -> Listeners.get(small, "/metrics").statusCode() == 200);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.server;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -193,7 +194,7 @@ class HttpListenerTlsTest {
 
       use(renewed);
 
-      Listeners.await("the renewed certificate", () -> serial(listener).equals(serial(renewed)));
+      await("the renewed certificate").until(() -> serial(listener).equals(serial(renewed)));
       assertThat(listener.notices()).isEmpty();
     }
   }
@@ -215,7 +216,7 @@ class HttpListenerTlsTest {
         default -> replace(file, kind.getBytes());
       }
 
-      Listeners.await("a notice", () -> !listener.notices().isEmpty());
+      await("a notice").until(() -> !listener.notices().isEmpty());
 
       assertThat(listener.notices())
           .singleElement()
@@ -224,7 +225,7 @@ class HttpListenerTlsTest {
       assertThat(serial(listener)).isEqualTo(serial(server));
 
       use(renewed);
-      Listeners.await("its end", () -> listener.notices().isEmpty());
+      await("its end").until(() -> listener.notices().isEmpty());
       assertThat(serial(listener)).isEqualTo(serial(renewed));
     }
   }
@@ -238,7 +239,7 @@ class HttpListenerTlsTest {
 
       replace("ca.crt", Files.readAllBytes(strangers.caFile()));
 
-      Listeners.await("the other CA", () -> letsIn(listener, pki.client(stranger, "TLS")));
+      await("the other CA").until(() -> letsIn(listener, pki.client(stranger, "TLS")));
       assertThat(letsIn(listener, known)).isFalse();
     }
   }
@@ -307,7 +308,7 @@ class HttpListenerTlsTest {
     try (HttpListener listener = open()) {
       Files.writeString(directory.resolve("web.yaml"), "# nothing\n");
 
-      Listeners.await("a notice", () -> !listener.notices().isEmpty());
+      await("a notice").until(() -> !listener.notices().isEmpty());
 
       assertThat(listener.notices()).singleElement().asString().contains("restart etcd-probe");
       assertThat(serial(listener)).isEqualTo(serial(server));

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.server;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
@@ -198,14 +199,14 @@ class HttpListenerUsersTest {
     // A hundred checks before its own take a second, so even a busy machine is in time.
     reopen(FLOOD_COST, HttpListener.limits());
     try (Flood flood = new Flood(many)) {
-      Listeners.await("the flood", () -> flood.asked.sum() > many && flood.answers.contains(401));
+      await("the flood").until(() -> flood.asked.sum() > many && flood.answers.contains(401));
 
       assertThat(ask("/metrics", "prometheus", "right").statusCode())
           .as("a right password that nobody asked with before")
           .isEqualTo(200);
       long before = flood.asked.sum();
       assertThat(ask("/metrics", "prometheus", "right").statusCode()).as("again").isEqualTo(200);
-      Listeners.await("more of the flood", () -> flood.asked.sum() > before);
+      await("more of the flood").until(() -> flood.asked.sum() > before);
 
       assertThat(flood.answers).isSubsetOf(401, 503);
     }
@@ -218,7 +219,7 @@ class HttpListenerUsersTest {
     try (ExecutorService client = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<HttpResponse<String>> first =
           client.submit(() -> ask("/metrics", "prometheus", "right"));
-      Listeners.await("its check", () -> first.isDone() || checking());
+      await("its check").until(() -> first.isDone() || checking());
 
       for (int i = 0; i < 30; i++) {
         Socket other = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
@@ -256,13 +257,13 @@ class HttpListenerUsersTest {
 
     Files.writeString(
         webConfig, text + "http_server_config: {headers: {X-Frame-Options: sameorigin}}\n");
-    Listeners.await(
-        "the new header",
-        () ->
-            ask("/metrics", "prometheus", "right")
-                .headers()
-                .firstValue("X-Frame-Options")
-                .equals(Optional.of("sameorigin")));
+    await("the new header")
+        .until(
+            () ->
+                ask("/metrics", "prometheus", "right")
+                    .headers()
+                    .firstValue("X-Frame-Options")
+                    .equals(Optional.of("sameorigin")));
 
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
     assertThat(ask("/metrics", "prometheus", "wrong").statusCode()).isEqualTo(401);
@@ -273,8 +274,8 @@ class HttpListenerUsersTest {
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
 
     Files.writeString(webConfig, users("prometheus", "changed", 4));
-    Listeners.await(
-        "the new password", () -> ask("/metrics", "prometheus", "changed").statusCode() == 200);
+    await("the new password")
+        .until(() -> ask("/metrics", "prometheus", "changed").statusCode() == 200);
 
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(401);
   }
@@ -283,7 +284,7 @@ class HttpListenerUsersTest {
   void shouldKeepWhatHeldWhenTheFileBreaksAndSaySo() throws Exception {
     Files.writeString(webConfig, "basic_auth_user: {}\n");
 
-    Listeners.await("a notice", () -> !listener.notices().isEmpty());
+    await("a notice").until(() -> !listener.notices().isEmpty());
 
     assertThat(listener.notices())
         .singleElement()
@@ -293,7 +294,7 @@ class HttpListenerUsersTest {
     assertThat(Listeners.get(listener, "/metrics").statusCode()).isEqualTo(401);
 
     Files.writeString(webConfig, users("prometheus", "right", COST));
-    Listeners.await("its end", () -> listener.notices().isEmpty());
+    await("its end").until(() -> listener.notices().isEmpty());
   }
 
   @Test
@@ -301,7 +302,7 @@ class HttpListenerUsersTest {
     String password = "pässwörd:with colon";
     Files.writeString(webConfig, users("Zoë", password, 4));
 
-    Listeners.await("the new user", () -> ask("/metrics", "Zoë", password).statusCode() == 200);
+    await("the new user").until(() -> ask("/metrics", "Zoë", password).statusCode() == 200);
   }
 
   @ParameterizedTest
@@ -310,8 +311,8 @@ class HttpListenerUsersTest {
     Files.writeString(
         webConfig, users("tool", "made by " + version, 4).replace("$2b$", "$" + version + "$"));
 
-    Listeners.await(
-        "the new user", () -> ask("/metrics", "tool", "made by " + version).statusCode() == 200);
+    await("the new user")
+        .until(() -> ask("/metrics", "tool", "made by " + version).statusCode() == 200);
     assertThat(ask("/metrics", "tool", "made by nobody").statusCode()).isEqualTo(401);
   }
 
@@ -320,6 +321,6 @@ class HttpListenerUsersTest {
     String password = "a".repeat(100);
     Files.writeString(webConfig, users("long", password, 4));
 
-    Listeners.await("the new user", () -> ask("/metrics", "long", password).statusCode() == 200);
+    await("the new user").until(() -> ask("/metrics", "long", password).statusCode() == 200);
   }
 }

@@ -13,8 +13,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A listener that serves a given report, and ways to ask it. */
@@ -67,18 +65,5 @@ public final class Listeners {
       request.headers(headers);
     }
     return request;
-  }
-
-  /** Waits until the result is as expected, for at most 40 seconds. */
-  static void await(String what, Callable<Boolean> expected) throws Exception {
-    long begun = System.nanoTime();
-    while (!expected.call()) {
-      long waited = System.nanoTime() - begun;
-      if (waited > PATIENCE.toNanos()) {
-        throw new AssertionError("not within 40 seconds: " + what);
-      }
-      // A look is often a request, and the answer is to come from the same processors.
-      LockSupport.parkNanos(Math.clamp(waited / 10, 1_000_000, 100_000_000));
-    }
   }
 }

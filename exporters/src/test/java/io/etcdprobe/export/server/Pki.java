@@ -1,6 +1,7 @@
 package io.etcdprobe.export.server;
 
 import io.etcdprobe.core.common.pem.PemKey;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -61,6 +62,7 @@ final class Pki {
   }
 
   private void request(String name, List<String> more) throws Exception {
+    Require.programs("openssl");
     List<String> command =
         new ArrayList<>(
             List.of(

@@ -23,7 +23,7 @@ import io.etcdprobe.fsync.host.noise.SlowestOperations;
 import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.fsync.workspace.Workspace;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -168,7 +168,7 @@ class DiskRunTest {
   @Timeout(60)
   void shouldLeaveTheLastSpaceToEtcdIfOthersFillTheVolume() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
-      assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskOptions hours =
           new DiskOptions(
               volume.path(),
@@ -222,12 +222,11 @@ class DiskRunTest {
     }
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   @Timeout(60)
   void shouldNotPassADiskWithACapOnWrites() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
-      assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
       assumeTrue(volume.capWrites(1_100), "needs the block controller of cgroup v1");
       DiskOptions paced =
           new DiskOptions(

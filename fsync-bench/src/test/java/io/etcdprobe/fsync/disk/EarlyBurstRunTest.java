@@ -12,7 +12,6 @@ import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.testing.FullTier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,6 @@ class EarlyBurstRunTest {
 
   @TempDir Path directory;
 
-  @FullTier("a disk takes some 15 s to pass")
   @Test
   @Timeout(90)
   void shouldPassWithFewCommitsAfterABurstInTheWarmup() throws Exception {

@@ -1,7 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -11,7 +10,7 @@ import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.real.LoopVolume;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +30,7 @@ class HangingVolumeTest {
   @Test
   void shouldCountTheCallThatHangsAsAStallAndFail() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
-      assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskReport report;
       double seconds;
       try (DiskRun run = DiskRun.open(options(volume), "test", GRACE)) {
@@ -50,11 +49,10 @@ class HangingVolumeTest {
     }
   }
 
-  @FullTier("waits for a disk that hangs")
   @Test
   void shouldFailADiskThatHangsBeforeTheFirstWrite() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 1L << 30, "defaults")) {
-      assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
       DiskReport report;
       try (DiskRun run = DiskRun.open(options(volume), "test", GRACE)) {
         volume.freeze();

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
@@ -122,9 +123,7 @@ class MeasuredLoopTest {
                     throw new IllegalStateException(failed);
                   }
                 });
-    while (loop.proposals() == 0) {
-      Thread.onSpinWait();
-    }
+    await("the first proposal").until(() -> loop.proposals() > 0);
     loop.stop();
     LockSupport.unpark(runner);
 

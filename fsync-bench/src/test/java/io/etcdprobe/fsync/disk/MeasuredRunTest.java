@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
@@ -17,8 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +59,7 @@ class MeasuredRunTest {
       MeasuredRun measurement =
           new MeasuredRun(options, workload, Duration.ofSeconds(1), noise, DiskObserver.NONE);
       Thread running = start(measurement);
-      await(() -> disk.endsSegmentAfter > 0);
+      await("the segment has an end").until(() -> disk.endsSegmentAfter > 0);
       measurement.stop();
       running.join();
 
@@ -80,7 +79,7 @@ class MeasuredRunTest {
       MeasuredRun measurement =
           new MeasuredRun(options, workload, Duration.ofSeconds(1), noise, DiskObserver.NONE);
       Thread running = start(measurement);
-      await(() -> disk.hangs);
+      await("the disk hangs").until(() -> disk.hangs);
       measurement.stop();
       running.join();
       assertThat(disk.closed).as("closed while it is used").isFalse();
@@ -118,12 +117,6 @@ class MeasuredRunTest {
                 Thread.currentThread().interrupt();
               }
             });
-  }
-
-  private static void await(BooleanSupplier condition) {
-    while (!condition.getAsBoolean()) {
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 
   /** A log and a database whose writes take no time. */

@@ -1,7 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
@@ -9,14 +8,13 @@ import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.real.LoopVolume;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How many more bytes reach the device than were made durable. */
-@FullTier("a real Btrfs")
 class WriteAmplificationTest {
 
   @TempDir Path scratch;
@@ -25,7 +23,7 @@ class WriteAmplificationTest {
   @Timeout(120)
   void shouldShowThatBtrfsWritesManyTimesWhatItMakesDurable() throws Exception {
     try (LoopVolume volume = LoopVolume.createBtrfs(scratch, 1L << 30)) {
-      assumeTrue(volume != null, "needs root, a loop device and mkfs.btrfs (btrfs-progs)");
+      Require.that(volume != null, "root, a loop device and mkfs.btrfs (btrfs-progs)");
       DiskReport report = appends(volume.path());
 
       assertThat(report.host().writtenPerDurableByte())

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -93,16 +94,14 @@ class ConnectionReaderTest {
       served.setReceiveBufferSize(4096);
       client.setSendBufferSize(1 << 20);
       Thread.ofVirtual().start(() -> flood(client));
-      long deadline = System.nanoTime() + 20_000_000_000L;
-      long queued = 0;
-      while (queued == 0 && System.nanoTime() - deadline < 0) {
-        queued =
-            end(reader.read(Set.of(server.getLocalPort())), client.getLocalPort())
-                .sending()
-                .queuedBytes();
-      }
 
-      assertThat(queued).isPositive();
+      await("bytes are queued")
+          .until(
+              () ->
+                  end(reader.read(Set.of(server.getLocalPort())), client.getLocalPort())
+                          .sending()
+                          .queuedBytes()
+                      > 0);
     }
   }
 

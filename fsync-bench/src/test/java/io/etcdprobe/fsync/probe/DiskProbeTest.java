@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.probe;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +19,7 @@ import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.PosixFile;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.fsync.workspace.Workspace;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +32,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -66,25 +66,18 @@ class DiskProbeTest {
     return DiskProbe.start(options, samples::add, pauses);
   }
 
-  private static DiskProbeReport await(DiskProbe probe, Predicate<DiskProbeReport> condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (true) {
-      DiskProbeReport report = probe.report();
-      if (condition.test(report)) {
-        return report;
-      }
-      assertThat(deadline - System.nanoTime()).as("time left for %s", report).isPositive();
-      LockSupport.parkNanos(5_000_000);
-    }
+  private static DiskProbeReport awaitReport(
+      DiskProbe probe, Predicate<DiskProbeReport> condition) {
+    return await("a matching report").until(probe::report, condition);
   }
 
   private static DiskProbeReport awaitState(DiskProbe probe, ProbeState state) {
-    return await(probe, report -> report.state() == state);
+    return awaitReport(probe, report -> report.state() == state);
   }
 
   private static void awaitMore(DiskProbe probe, long more) {
     long target = probe.report().samples() + more;
-    await(probe, report -> report.samples() >= target);
+    awaitReport(probe, report -> report.samples() >= target);
   }
 
   private static List<Path> segments(Path in) throws IOException {
@@ -97,7 +90,7 @@ class DiskProbeTest {
   void shouldSampleAndLeaveTheDirectoryAsItFoundIt() throws Exception {
     try (DiskProbe probe = start(directory)) {
       DiskProbeReport report =
-          await(probe, is -> is.samples() >= 5 && is.state() == ProbeState.RUNNING);
+          awaitReport(probe, is -> is.samples() >= 5 && is.state() == ProbeState.RUNNING);
 
       assertThat(report.reason()).isEmpty();
       assertThat(report.directory()).isEqualTo(directory.toString());
@@ -129,12 +122,11 @@ class DiskProbeTest {
         .close();
 
     // Threads of other probes that hung may need a moment to end.
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (Thread.getAllStackTraces().keySet().stream()
-        .anyMatch(thread -> thread.getName().startsWith("disk-probe"))) {
-      assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-      LockSupport.parkNanos(5_000_000);
-    }
+    await("its threads exit")
+        .until(
+            () ->
+                Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(thread -> thread.getName().startsWith("disk-probe")));
   }
 
   @Test
@@ -179,7 +171,7 @@ class DiskProbeTest {
       Path mine = Files.writeString(scratch.resolve("mine"), "precious");
       Files.move(mine, replaced, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
 
-      await(probe, report -> report.state() == ProbeState.FAILED);
+      awaitReport(probe, report -> report.state() == ProbeState.FAILED);
       awaitMore(probe, 3);
       assertThat(replaced).hasContent("precious");
       assertThat(segments(directory)).hasSize(2);
@@ -204,7 +196,7 @@ class DiskProbeTest {
       Files.createSymbolicLink(directory, elsewhere);
       assertThat(awaitState(probe, ProbeState.FAILED).reason())
           .contains("is not the same directory any more");
-      await(probe, report -> report.reason().contains("was replaced by a symbolic link"));
+      awaitReport(probe, report -> report.reason().contains("was replaced by a symbolic link"));
     }
     assertThat(target).hasContent("precious");
     assertThat(elsewhere).isEmptyDirectory();
@@ -237,7 +229,7 @@ class DiskProbeTest {
           Files.delete(path);
         }
       }
-      await(probe, report -> report.reason().contains("does not exist"));
+      awaitReport(probe, report -> report.reason().contains("does not exist"));
       Files.createDirectory(directory);
       awaitMore(probe, 2);
     }
@@ -340,7 +332,7 @@ class DiskProbeTest {
 
   private LoopVolume volume() throws Exception {
     LoopVolume volume = LoopVolume.create(scratch, 256L << 20, "errors=remount-ro");
-    assumeTrue(volume != null, "needs root and a loop device");
+    Require.that(volume != null, "root and a loop device");
     return Objects.requireNonNull(volume);
   }
 
@@ -352,7 +344,6 @@ class DiskProbeTest {
     }
   }
 
-  @FullTier("a real volume; SamplingTest plays the same by a script")
   @Test
   void shouldLeaveTheLastSpaceToOthersAndComeBack() throws Exception {
     try (LoopVolume volume = volume();
@@ -363,8 +354,8 @@ class DiskProbeTest {
 
       assertThat(awaitState(probe, ProbeState.FAILED).reason())
           .contains("MiB free; below 64 MiB the probe does not write");
-      await(probe, report -> report.skipped() > 0 && segmentsOf(volume).isEmpty());
-      await(probe, report -> report.reason().contains("below 80 MiB"));
+      awaitReport(probe, report -> report.skipped() > 0 && segmentsOf(volume).isEmpty());
+      awaitReport(probe, report -> report.reason().contains("below 80 MiB"));
       Files.delete(filler);
       awaitMore(probe, 2);
       assertThat(probe.report().failures()).isZero();
@@ -379,7 +370,6 @@ class DiskProbeTest {
     }
   }
 
-  @FullTier("a real volume; SamplingTest plays the same by a script")
   @Test
   void shouldStartOnAReadOnlyVolumeAndComeBack() throws Exception {
     try (LoopVolume volume = volume()) {
@@ -411,11 +401,10 @@ class DiskProbeTest {
     }
   }
 
-  @FullTier("a real volume; SamplingTest plays the same by a script")
   @Test
   void shouldGiveUpASegmentWhoseSyncFailed() throws Exception {
     // The disk is an image on a tmpfs that has no room for further writes to the disk.
-    assumeTrue(LoopVolume.mountTmpfs(scratch, 128L << 20), "needs root");
+    Require.that(LoopVolume.mountTmpfs(scratch, 128L << 20), "root");
     try (LoopVolume volume = volume();
         DiskProbe probe = start(volume.path())) {
       awaitMore(probe, 2);
@@ -429,14 +418,13 @@ class DiskProbeTest {
       assertThat(report.failures()).isEqualTo(1);
       // The journal has no room either, so the file system has given up. The probe tries again and
       // fails.
-      await(probe, is -> is.failures() > 1 && is.state() == ProbeState.FAILED);
+      awaitReport(probe, is -> is.failures() > 1 && is.state() == ProbeState.FAILED);
       assertThat(probe.report().samples()).isEqualTo(report.samples());
     } finally {
       LoopVolume.unmount(scratch);
     }
   }
 
-  @FullTier("a real volume; SamplingTest plays the same by a script")
   @Test
   void shouldReportASampleThatHangsAndEndInTimeAllTheSame() throws Exception {
     try (LoopVolume volume = volume()) {
@@ -444,30 +432,26 @@ class DiskProbeTest {
       awaitMore(probe, 3);
       volume.freeze();
       DiskProbeReport hanging =
-          await(probe, report -> report.underWayNanos() > Duration.ofMillis(500).toNanos());
+          awaitReport(probe, report -> report.underWayNanos() > Duration.ofMillis(500).toNanos());
       assertThat(hanging.state()).isEqualTo(ProbeState.BACKING_OFF);
       assertThat(hanging.reason()).startsWith("the disk has not answered for");
       assertThat(probe.report().underWayNanos()).isGreaterThan(hanging.underWayNanos());
       assertThat(probe.report().skipped()).isPositive();
       volume.thaw();
       DiskProbeReport after =
-          await(
+          awaitReport(
               probe,
               report -> !report.lastStalls().isEmpty() && report.intervalNanos() > 200_000_000);
       assertThat(after.lastStalls().getFirst().nanos()).isGreaterThan(500_000_000);
 
-      await(probe, report -> report.state() == ProbeState.RUNNING);
+      awaitReport(probe, report -> report.state() == ProbeState.RUNNING);
       volume.freeze();
-      await(probe, report -> report.underWayNanos() > Duration.ofMillis(200).toNanos());
+      awaitReport(probe, report -> report.underWayNanos() > Duration.ofMillis(200).toNanos());
       long start = System.nanoTime();
       probe.close();
       assertThat(System.nanoTime() - start).isLessThan(Duration.ofMillis(2500).toNanos());
       volume.thaw();
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-      while (!segmentsOf(volume).isEmpty()) {
-        assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-        LockSupport.parkNanos(5_000_000);
-      }
+      await("its segments are removed").until(() -> segmentsOf(volume).isEmpty());
     }
   }
 }

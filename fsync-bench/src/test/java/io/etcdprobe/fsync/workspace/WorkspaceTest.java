@@ -9,6 +9,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.real.LoopVolume;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ class WorkspaceTest {
   @Test
   void shouldNotAdviseToMountABrokenFileSystemReadWrite() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 64L << 20, "errors=remount-ro")) {
-      assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
       Path trigger = Path.of("/sys/fs/ext4", volume.name(), "trigger_fs_error");
       assumeTrue(Files.exists(trigger), "needs a kernel with this switch");
       Files.writeString(trigger, "a test");

@@ -1,8 +1,8 @@
 package io.etcdprobe.cli.canstop;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,10 +12,9 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code can-stop} on real clusters. */
-@HighPriority
 class CanStopTest {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -52,7 +49,7 @@ class CanStopTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldTellTheLeaderFromAFollower(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
 
@@ -84,7 +81,6 @@ class CanStopTest {
     assertThat(released.out()).isEqualTo("released the hold for m1\n");
   }
 
-  @FullTier("real clusters of their own")
   @Test
   void shouldWaitUntilTheOtherMemberIsBackAndKeepTheSecondCallerOut() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -166,7 +162,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @ParameterizedTest(name = "advertised: {0}")
   @ValueSource(booleans = {true, false})
   void answersTheSameThroughALoadBalancer(boolean advertised) throws Exception {
@@ -193,7 +188,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void worksWithTheDocumentedRoleAndFailsClosedWithLess(EtcdBuild build) throws Exception {
@@ -232,7 +226,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void allowsTheCuresForNoSpace() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -253,7 +246,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void allowsOnlyTheRemovalOfTheCorruptLeader(EtcdBuild build) throws Exception {
@@ -277,7 +269,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void refusesTheUpgradeTo36WithKeysInTheV2Store() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
@@ -296,7 +287,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a real upgrade")
   @Test
   void allowsARollbackExactlyWhileEtcdDoes() throws Exception {
     EtcdBuild older = release("3.4");
@@ -310,11 +300,8 @@ class CanStopTest {
       for (EtcdMember member : cluster.members()) {
         replace(member, newer);
       }
-      long deadline = System.nanoTime() + 60_000_000_000L;
-      while (!Files.readString(second.log()).contains("\"to\":\"3.5\"")) {
-        assertThat(System.nanoTime() - deadline).as("the cluster version rises").isNegative();
-        LockSupport.parkNanos(100_000_000);
-      }
+      await("the cluster version rises")
+          .until(() -> Files.readString(second.log()).contains("\"to\":\"3.5\""));
       assertThat(ask(cluster, "m2", "--for=upgrade=3.4.23").out())
           .startsWith("no: m2")
           .contains("3.4.23 refuses to start");
@@ -330,7 +317,7 @@ class CanStopTest {
     EtcdMember.awaitHealthy(member.url());
   }
 
-  /** Returns the newest build of a minor version, or skips the test. */
+  /** Returns the newest build of a minor version, and requires that there is one. */
   private static EtcdBuild release(String series) throws Exception {
     EtcdBuild found = null;
     for (EtcdBuild build : EtcdBuild.all()) {
@@ -340,11 +327,10 @@ class CanStopTest {
         found = build;
       }
     }
-    assumeTrue(found != null, "etcd " + series + " is not installed");
+    Require.that(found != null, "etcd " + series);
     return Objects.requireNonNull(found);
   }
 
-  @FullTier("a real cluster with three sidecars")
   @Test
   void sidecarsStoreNothingAndAnswerOnlyFromNewReadings() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -385,7 +371,6 @@ class CanStopTest {
     }
   }
 
-  @FullTier("a sidecar and two rounds of a fleet")
   @Test
   void shouldAnswerFromASidecarAndForManyClusters() throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());

@@ -7,7 +7,6 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.grpc.HoldKey;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hold in a real etcd, with scripted answers. */
-@HighPriority
 class HoldsTest {
 
   private static final Duration TIME = Duration.ofMinutes(10);

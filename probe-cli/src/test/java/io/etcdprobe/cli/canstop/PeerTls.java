@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class PeerTls {
   private final Path directory;
 
   PeerTls(Path directory) throws IOException, InterruptedException {
+    Require.programs("openssl");
     this.directory = directory;
     Files.writeString(directory.resolve("config"), CONFIG);
     Files.writeString(directory.resolve("index"), "");

@@ -1,13 +1,12 @@
 package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,12 +87,10 @@ class RollingRestartFilesTest {
   }
 
   /** The real playbook, except that its reboot creates a file. */
-  @FullTier("starts Ansible five times")
   @ParameterizedTest
   @CsvSource({"exit 0,true", "exit 1,false", "exit 2,false", "exit 3,false", "kill -KILL $$,false"})
   void thePlaybookRebootsOnlyAfterStatusZero(String ending, boolean reboots) throws Exception {
-    assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/ansible-playbook")), "ansible-core is not installed");
+    Require.programs("ansible-playbook");
     Path calls = directory.resolve("calls");
     Path rebooted = directory.resolve("rebooted");
     probe("echo \"$@\" >> " + calls + "; " + ending);

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members are restarted by the answers of {@code can-stop} alone. */
-@FullTier("five real members that are restarted one after the other")
-@HighPriority
 class RollingRestartTest {
 
   private static final Duration ELECTIONS = Duration.ofSeconds(5);

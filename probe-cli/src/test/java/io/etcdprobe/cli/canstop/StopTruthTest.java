@@ -7,9 +7,8 @@ import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the answer with what happens: real clusters in many states are asked about a member,
  * which is then killed. Writes go on if one succeeds within some election timeouts.
  */
-@FullTier("real clusters that go through fifty states")
-@HighPriority
 class StopTruthTest {
 
   /**
@@ -81,7 +78,7 @@ class StopTruthTest {
 
   @Test
   void shouldNeverSayYesWhereWritesStop() throws Exception {
-    EtcdBuild.onPath().require();
+    Require.programs("etcd", "strace");
     List<Future<List<Outcome>>> running = new ArrayList<>();
     List<Outcome> outcomes = new ArrayList<>();
     try (ExecutorService clusters = Executors.newFixedThreadPool(AT_ONCE)) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.canstop;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.StopAnswer;
@@ -8,6 +9,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Require;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.live.loop.Canary;
@@ -36,7 +38,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +51,6 @@ import org.jspecify.annotations.Nullable;
 final class TroubledCluster implements AutoCloseable {
 
   private static final Duration ANSWER = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(ANSWER).build();
 
   private final Path directory;
@@ -120,14 +121,10 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   /** A member has no name before it has joined, and then nobody can ask for it. */
-  private void awaitName() throws IOException, InterruptedException {
-    long begun = System.nanoTime();
-    while (!cluster.member(0).ctl("member", "list").contains(", n, ")) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new IOException("the new member does not join");
-      }
-      TimeUnit.MILLISECONDS.sleep(200);
-    }
+  private void awaitName() {
+    await("the new member joins")
+        .pollInterval(Duration.ofMillis(200))
+        .until(() -> cluster.member(0).ctl("member", "list").contains(", n, "));
   }
 
   private void trouble(EtcdMember member, String state) throws IOException, InterruptedException {
@@ -150,6 +147,7 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   private static List<String> tracer(int micros, String... rest) {
+    Require.programs("strace");
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -213,13 +211,9 @@ final class TroubledCluster implements AutoCloseable {
       EtcdMember.awaitHealthy(member.url());
     }
     cluster.lead(0);
-    long begun = System.nanoTime();
-    while (!connected()) {
-      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new IOException("the members do not connect to each other");
-      }
-      TimeUnit.MILLISECONDS.sleep(100);
-    }
+    await("the members connect to each other")
+        .pollInterval(Duration.ofMillis(100))
+        .until(this::connected);
   }
 
   private boolean connected() throws IOException, InterruptedException {
@@ -239,7 +233,7 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   /** Returns whether a member accepts a write within this time. */
-  boolean writesThrough(String name, Duration time) throws InterruptedException {
+  boolean writesThrough(String name, Duration time) {
     return writes(List.of(cluster.member(index(name))), "a", time);
   }
 
@@ -320,30 +314,37 @@ final class TroubledCluster implements AutoCloseable {
   }
 
   /** Whether a write succeeds within this time, through any member that runs. */
-  boolean writes(Duration time) throws InterruptedException {
+  boolean writes(Duration time) {
     return writes("a", time);
   }
 
   /** The same for a key. */
-  boolean writes(String key, Duration time) throws InterruptedException {
+  boolean writes(String key, Duration time) {
     return writes(cluster.members(), key, time);
   }
 
-  private boolean writes(List<EtcdMember> through, String key, Duration time)
-      throws InterruptedException {
+  private boolean writes(List<EtcdMember> through, String key, Duration time) {
+    try {
+      await("a write")
+          .atMost(time)
+          .pollInterval(Duration.ofMillis(50))
+          .until(() -> put(through, key));
+      return true;
+    } catch (ConditionTimeoutException none) {
+      return false;
+    }
+  }
+
+  private boolean put(List<EtcdMember> through, String key) throws InterruptedException {
     String name = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
-    long deadline = System.nanoTime() + time.toNanos();
-    while (System.nanoTime() - deadline < 0) {
-      for (EtcdMember member : running().stream().filter(through::contains).toList()) {
-        try {
-          if (post(member.url() + "/v3/kv/put", "{\"key\":\"" + name + "\",\"value\":\"Yg==\"}")) {
-            return true;
-          }
-        } catch (IOException notNow) {
-          // Another member may do it.
+    for (EtcdMember member : running().stream().filter(through::contains).toList()) {
+      try {
+        if (post(member.url() + "/v3/kv/put", "{\"key\":\"" + name + "\",\"value\":\"Yg==\"}")) {
+          return true;
         }
+      } catch (IOException notNow) {
+        // Another member may do it.
       }
-      TimeUnit.MILLISECONDS.sleep(50);
     }
     return false;
   }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.UsageTest;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -39,7 +39,6 @@ class FaultsTest {
     }
   }
 
-  @FullTier("a disk that is played in real time")
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM", "HUP"})
   void shouldReportWhatItHasWhenItIsAskedToStop(String signal) throws Exception {
@@ -74,7 +73,6 @@ class FaultsTest {
     oneLineAnywhere(result, "standard output is closed or full");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldGiveItsVerdictEvenIfAFileCannotBeWritten() throws Exception {
     Path report = scratch.resolve("report.json");
@@ -98,7 +96,6 @@ class FaultsTest {
     assertThat(report).doesNotExist();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldCleanUpAfterARunThatWasKilled() throws Exception {
     ProbeProcess killed =
@@ -115,7 +112,6 @@ class FaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldNotLetTwoRunsMeasureEachOther() throws Exception {
     ProbeProcess first =
@@ -129,7 +125,6 @@ class FaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldSayThatTheDirectoryDisappeared() throws Exception {
     ProbeProcess probe =
@@ -153,7 +148,7 @@ class FaultsTest {
 
   @Test
   void shouldRefuseADirectoryThatIsNotWritable() throws Exception {
-    assumeTrue(command("setpriv", "--version") == 0, "needs setpriv");
+    Require.programs("setpriv");
     command("chmod", "0555", directory.toString());
     List<String> withoutOverride =
         root()
@@ -187,7 +182,6 @@ class FaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
     mountTmpfs("size=440m");
@@ -218,7 +212,6 @@ class FaultsTest {
     }
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldWarnOfMemoryHoweverFastItIs() throws Exception {
     mountTmpfs("size=320m");
@@ -238,7 +231,6 @@ class FaultsTest {
     assertThat(result.out()).as("nothing for a terminal in a pipe").doesNotContain("\u001b", "\r");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldWriteTheFilesThatWereAskedForAndPlainJson() throws Exception {
     Path report = scratch.resolve("report.json");
@@ -267,7 +259,6 @@ class FaultsTest {
     assertThat(Files.readString(log)).contains("Tag=wal_fsync,");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldWriteSomethingIntoEveryFileThatCanBeAskedFor() throws Exception {
     List<String> words =
@@ -285,7 +276,6 @@ class FaultsTest {
     }
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldNotMindThatNobodyReads() throws Exception {
     List<String> shell = List.of("sh", "-c", "\"$@\" | head -c 1", "sh");
@@ -322,7 +312,7 @@ class FaultsTest {
   }
 
   private void mountTmpfs(String options) throws Exception {
-    assumeTrue(root(), "needs root to mount");
+    Require.root();
     assertThat(command("mount", "-t", "tmpfs", "-o", options, "tmpfs", directory.toString()))
         .isZero();
     mounted = true;

@@ -1,11 +1,10 @@
 package io.etcdprobe.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that hangs answers nothing any more, so it does not remove our files either. */
-@FullTier("waits for a disk that hangs")
 @Timeout(180)
 class HangingDiskTest {
 
@@ -25,7 +23,7 @@ class HangingDiskTest {
 
   @BeforeEach
   void needStrace() {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
   }
 
   @Test
@@ -52,10 +50,7 @@ class HangingDiskTest {
     ProbeProcess probe = start("--duration=10m");
     probe.until("files", () -> Files.exists(workspace().resolve("db")));
     Path workspace = workspace();
-    long first = System.nanoTime();
-    while (probe.alive() && System.nanoTime() - first < 20_000_000_000L) {
-      probe.signal("INT");
-    }
+    probe.interruptUntilExit();
     Result result = probe.await();
 
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(130);

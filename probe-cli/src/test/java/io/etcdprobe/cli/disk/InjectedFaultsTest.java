@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.testing.FullTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ class InjectedFaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldSuspectAThinPoolWhereAWriteFindsNoSpaceOnAnEmptyVolume() throws Exception {
     Result result = strace("fdatasync:error=ENOSPC:when=100").await();
@@ -66,7 +64,6 @@ class InjectedFaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldWarnOfAStallAndNameItsMeaning() throws Exception {
     Result result = strace("fdatasync:delay_exit=300000:when=100").await();
@@ -80,7 +77,6 @@ class InjectedFaultsTest {
     assertThat(result.status()).isEqualTo(result.text().contains(" FAIL: ") ? 2 : 1);
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldHoldAStallAgainstALimitBelowTheHeartbeatInterval() throws Exception {
     Result result =
@@ -97,7 +93,6 @@ class InjectedFaultsTest {
         .contains("within the heartbeat interval of 2 s, but beyond the limit of 200 ms");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldFailADiskThatStallsForTheElectionTimeout() throws Exception {
     Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
@@ -109,7 +104,6 @@ class InjectedFaultsTest {
     assertThat(result.text()).contains(" lost leaderships", "advice --heartbeat-interval=");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldFailADiskThatIsFarTooSlowAsSoonAsThatIsCertain() throws Exception {
     Result result = strace("fdatasync:delay_enter=200000").await();
@@ -119,7 +113,6 @@ class InjectedFaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldSayThatTheDiskQuotaIsExhausted() throws Exception {
     Result result = strace("pwrite64:error=EDQUOT:when=60").await();
@@ -128,7 +121,6 @@ class InjectedFaultsTest {
   }
 
   /** Such as NFS without its lock service. */
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldMeasureOnAFileSystemWithoutLocks() throws Exception {
     Path other = Files.createDirectory(directory.resolve(".etcd-probe-4711-0badcafe"));
@@ -142,18 +134,14 @@ class InjectedFaultsTest {
     assertThat(Files.list(directory)).containsExactly(other);
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldEndAtOnceWhenItIsAskedTwiceEvenIfTheDiskHangs() throws Exception {
     ProbeProcess probe = strace("fdatasync:delay_enter=30000000:when=8+");
     probe.until("files", () -> FaultsTest.writing(directory));
     probe.signal("INT");
-    long second = System.nanoTime();
     // The first signal takes effect only when the file system call returns. The second one follows
     // as fast as a user can press the key.
-    while (probe.alive() && System.nanoTime() - second < 20_000_000_000L) {
-      probe.signal("INT");
-    }
+    probe.interruptUntilExit();
     Result result = probe.await();
 
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(130);
@@ -161,7 +149,6 @@ class InjectedFaultsTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldReportADiskThatHangsInsteadOfHangingWithIt() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
@@ -190,7 +177,6 @@ class InjectedFaultsTest {
     assertThat(other).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldTellNodeProblemDetectorOfADiskThatHangs() throws Exception {
     Result result =

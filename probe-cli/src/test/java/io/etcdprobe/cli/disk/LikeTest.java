@@ -11,8 +11,6 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code disk --like} on real members. */
-@HighPriority
 class LikeTest {
 
   private static final int VALUE_BYTES = 1000;
@@ -57,7 +54,7 @@ class LikeTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldWriteAsTheMemberDoes(EtcdBuild build) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1, TIMING);
         Puts puts = new Puts(cluster.url(0))) {
@@ -105,7 +102,6 @@ class LikeTest {
     assertRefused(like(idle), "there were no writes in the measured time");
   }
 
-  @FullTier("a member that ends while it is read")
   @Test
   void shouldSayThatTheMemberVanished() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1);

@@ -1,12 +1,11 @@
 package io.etcdprobe.cli.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,14 +31,13 @@ class PatternsTest {
 
   @BeforeEach
   void tools() {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
   }
 
-  @FullTier("40,000 calls under strace")
   @Test
   void shouldMakeTheSameCallsAsFioDoesForTheRecipe(
       @TempDir(factory = MemoryDirectory.class) Path memory) throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/fio")), "needs fio");
+    Require.programs("fio");
     Path fioTrace = scratch.resolve("fio.trace");
     List<String> fio = new ArrayList<>(strace(fioTrace));
     fio.addAll(

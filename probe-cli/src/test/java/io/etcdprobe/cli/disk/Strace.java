@@ -1,8 +1,6 @@
 package io.etcdprobe.cli.disk;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.nio.file.Files;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +11,12 @@ final class Strace {
   private Strace() {}
 
   /**
-   * The words to put before the command. Skips the test if strace is not installed.
+   * The words to put before the command. Requires strace.
    *
    * @param injections as for strace's {@code inject}, for example {@code fdatasync:error=EIO}
    */
   static List<String> injecting(String... injections) {
-    assumeTrue(Files.exists(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
     // With seccomp the process stops at the traced calls alone, not at every one.
     List<String> words =
         new ArrayList<>(List.of("strace", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null"));

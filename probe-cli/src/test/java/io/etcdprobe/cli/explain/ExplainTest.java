@@ -28,7 +28,7 @@ class ExplainTest {
   @TempDir Path scratch;
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldNameTheLeaderThatWasPausedFromLogsAndFromTheWatchsRecord(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     build.require();

@@ -1,7 +1,6 @@
 package io.etcdprobe.cli.ioping;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +9,7 @@ import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.etcdprobe.export.json.IopingJson;
+import io.etcdprobe.testing.Require;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,7 +103,7 @@ class IopingJsonTest {
   @ParameterizedTest
   @ValueSource(strings = {"-J -c 3 -i 0", "-J -c 4 -i 0 -q -p 1", "-J -c 1 -i 0"})
   void shouldHaveASchemaThatIopingsOwnOutputFits(String options) throws Exception {
-    assumeTrue(IopingPair.available(), "ioping is not installed (Debian package ioping)");
+    Require.programs("ioping");
     directory = Files.createDirectory(scratch.resolve("plain"));
 
     IopingPair.Said theirs = IopingPair.theirs(scratch, words(options));

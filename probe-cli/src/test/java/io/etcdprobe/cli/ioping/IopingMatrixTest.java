@@ -1,10 +1,9 @@
 package io.etcdprobe.cli.ioping;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.LoopDisk;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ioping's own program and ours print the same for the same arguments. */
-@FullTier("some 900 runs beside ioping")
 class IopingMatrixTest {
 
   /** Arguments that say how requests are made. */
@@ -92,7 +90,7 @@ class IopingMatrixTest {
 
   @BeforeAll
   static void prepare() throws IOException {
-    assumeTrue(IopingPair.available(), "needs ioping");
+    Require.programs("ioping");
     directory = Files.createDirectory(scratch.resolve("target"));
     file = scratch.resolve("file");
     Files.write(file, new byte[1 << 20]);
@@ -113,7 +111,7 @@ class IopingMatrixTest {
   @Test
   void shouldSayTheSameOfABlockDevice() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 1 << 20)) {
-      assumeTrue(disk != null, "needs root and a loop device");
+      Require.that(disk != null, "root and a loop device");
       // With -N the result depends on how busy the loop device is at that moment.
       List<String> certain = REQUESTS.stream().filter(request -> !request.contains("-N")).toList();
       assertThat(compare(disk.device(), certain, SOME_OUTPUTS)).isGreaterThan(150);

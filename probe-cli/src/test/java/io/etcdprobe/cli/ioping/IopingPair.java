@@ -32,11 +32,6 @@ final class IopingPair {
 
   private IopingPair() {}
 
-  /** Whether ioping is installed. */
-  static boolean available() {
-    return Files.isExecutable(Path.of("/usr/bin/ioping"));
-  }
-
   static Said theirs(Path scratch, List<String> arguments)
       throws IOException, InterruptedException {
     Path out = Files.createTempFile(scratch, "theirs", ".out");

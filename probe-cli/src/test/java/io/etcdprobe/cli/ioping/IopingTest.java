@@ -1,12 +1,11 @@
 package io.etcdprobe.cli.ioping;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.LoopDisk;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.testing.FullTier;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,7 +117,7 @@ class IopingTest {
 
   @Test
   void shouldNameTheRequestThatADiskHeldUpAndCountItFromWhenItWasDue() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> delayed = strace(file, "inject=pread64:delay_exit=300000:when=10");
 
@@ -168,10 +167,9 @@ class IopingTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldCountFromTheRequestBeforeWithinABurst() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> slow = strace(file, "inject=pread64:delay_exit=100000");
 
@@ -182,10 +180,9 @@ class IopingTest {
     assertThat(result.out()).contains("PASS: none of 8 requests took over 250 ms");
   }
 
-  @FullTier("a disk that is played in real time")
   @Test
   void shouldEndAtTheSecondInterruptEvenIfTheDiskHangs() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
+    Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
     List<String> hanging = strace(file, "inject=pread64:delay_enter=4000000:when=3+");
     ProbeProcess started =
@@ -196,10 +193,7 @@ class IopingTest {
         "no further request for a second", () -> System.nanoTime() - told > 1_000_000_000L);
     assertThat(started.printed()).doesNotContain("request=3");
 
-    long deadline = System.nanoTime() + 30_000_000_000L;
-    while (started.alive() && System.nanoTime() - deadline < 0) {
-      started.signal("INT");
-    }
+    started.interruptUntilExit();
 
     assertThat(started.await().status()).isEqualTo(4);
   }
@@ -302,7 +296,7 @@ class IopingTest {
   @Test
   void shouldNotWriteToADeviceThatIsInUse() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 16 << 20)) {
-      assumeTrue(disk != null, "needs root and a loop device");
+      Require.that(disk != null, "root and a loop device");
       assertThat(LoopDisk.run("mkfs.ext4", "-q", disk.device())).isZero();
       Path mount = Files.createDirectory(scratch.resolve("mount"));
       assertThat(LoopDisk.run("mount", disk.device(), mount.toString())).isZero();

@@ -1,9 +1,9 @@
 package io.etcdprobe.cli.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.Main;
+import io.etcdprobe.testing.Require;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -42,11 +42,6 @@ class ReferenceTest {
             .start();
     assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
     return Files.readString(log);
-  }
-
-  private static boolean installed(String program) {
-    return Stream.of(System.getenv("PATH").split(":", -1))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
   }
 
   @ParameterizedTest
@@ -92,7 +87,7 @@ class ReferenceTest {
   void shouldBeAScriptThatTheShellUnderstands(String shell) throws Exception {
     String text = printed("completion", shell);
     assertThat(text).contains("fleet").contains("percentiles").contains("nagios");
-    assumeTrue(installed(shell), shell + " is not installed");
+    Require.programs(shell);
 
     Path script = Files.writeString(directory.resolve("script"), text);
     assertThat(run(shell, "-n", script.toString())).isEmpty();
@@ -100,6 +95,7 @@ class ReferenceTest {
 
   @Test
   void shouldHaveAManualPageForEachCommand() throws Exception {
+    Require.programs("man");
     Path pages = directory.resolve("man1");
 
     printed("manual", pages.toString());
@@ -112,10 +108,8 @@ class ReferenceTest {
             .contains(".SH \"SYNOPSIS\"")
             .doesNotContain("${DEFAULT")
             .doesNotContain("@|");
-        if (installed("man")) {
-          assertThat(run("sh", "-c", "man --warnings -l \"$0\" 2>&1 >/dev/null", page.toString()))
-              .isEmpty();
-        }
+        assertThat(run("sh", "-c", "man --warnings -l \"$0\" 2>&1 >/dev/null", page.toString()))
+            .isEmpty();
       }
     }
     assertThat(pages.resolve("etcd-probe-preflight-run.1")).exists();

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,14 +27,6 @@ class HeatmapFileTest {
     return recorder.snapshot(Instant.now(), "m1", ElectionTiming.DEFAULT);
   }
 
-  /** Closing waits only a moment for the disk, and the writing goes on. */
-  private static void await(Path file) {
-    long begun = System.nanoTime();
-    while (!Files.exists(file) && System.nanoTime() - begun < 20_000_000_000L) {
-      LockSupport.parkNanos(5_000_000);
-    }
-  }
-
   private Path written() {
     HeatmapRecorder recorder = recorder();
     recorder.add(Instant.now().minusSeconds(7200).toEpochMilli(), 3_000_000);
@@ -42,7 +34,7 @@ class HeatmapFileTest {
     file.keep(() -> shown(recorder));
     file.close();
     Path written = directory.resolve("record.heatmap");
-    await(written);
+    await("the file is written").until(() -> Files.exists(written));
     return written;
   }
 
@@ -77,7 +69,7 @@ class HeatmapFileTest {
     HeatmapFile fresh = new HeatmapFile(directory.resolve("fresh"));
     fresh.keep(() -> shown(next));
     fresh.close();
-    await(directory.resolve("fresh.heatmap"));
+    await("the file is written").until(() -> Files.exists(directory.resolve("fresh.heatmap")));
     fresh.restore(next, "");
     fresh.close();
     assertThat(shown(next).columns()).singleElement().returns(1.0, Column::total);

@@ -1,15 +1,13 @@
 package io.etcdprobe.cli.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member with {@code --wal-dir}, whose database volume is nearly full. */
-@HighPriority
 class SeparateVolumesTest {
 
   /** Hides the member's process, as a container does. */
@@ -46,8 +43,8 @@ class SeparateVolumesTest {
   @BeforeEach
   void startMember() throws Exception {
     data = Files.createDirectory(directory.resolve("data"));
-    assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=10m", "tmpfs", data.toString()) == 0, "needs root");
+    Require.that(
+        run("mount", "-t", "tmpfs", "-o", "size=10m", "tmpfs", data.toString()) == 0, "root");
     started.add(() -> run("umount", "--lazy", data.toString()));
     member =
         EtcdMember.launch(
@@ -113,13 +110,11 @@ class SeparateVolumesTest {
     assertThat(sidecar.printed()).doesNotContain("read-only");
   }
 
-  @FullTier("a second sidecar; the first tier finds the volume through the process")
   @Test
   void sidecarInAContainerUsesTheGivenVolume() throws Exception {
     awaitFindingAndRefusal(sidecar(CONTAINER, "--data-volume=" + data));
   }
 
-  @FullTier("a second sidecar; the first tier finds the volume through the process")
   @Test
   void sidecarInAContainerDoesNotTakeTheWalVolumeForTheDatabaseVolume() throws Exception {
     ProbeProcess sidecar = sidecar(CONTAINER);

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.settings.Settings;
@@ -20,8 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,10 +118,10 @@ class SidecarComponentsTest {
       components.keepHeatmap(report(watch, Duration.ZERO));
     }
 
-    await(() -> Files.exists(Path.of(record + ".heatmap")));
+    await("the heatmap is saved").until(() -> Files.exists(Path.of(record + ".heatmap")));
 
     try (SidecarComponents same = open(options)) {
-      await(() -> columns(same) == 1);
+      await("the heatmap has a column").until(() -> columns(same) == 1);
     }
     SidecarComponents other = open(options("ETCD_PROBE_RECORD", record, "http://127.0.0.1:2"));
     other.close();
@@ -137,14 +136,5 @@ class SidecarComponentsTest {
         .snapshot(Instant.now(), "", ElectionTiming.DEFAULT)
         .columns()
         .size();
-  }
-
-  /** Another thread reads and writes the file. */
-  private static void await(BooleanSupplier done) throws InterruptedException {
-    long start = System.nanoTime();
-    while (!done.getAsBoolean()) {
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
-      TimeUnit.MILLISECONDS.sleep(5);
-    }
   }
 }

@@ -8,10 +8,8 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -37,7 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code sidecar} as a process of its own. */
-@HighPriority
 class SidecarTest {
 
   private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
@@ -145,7 +141,6 @@ class SidecarTest {
   }
 
   /** As at boot: a volume with all its files is mounted late, and somebody reloads too early. */
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldWaitForWhatComesByItselfAndServeWhatItCan() throws Exception {
     Path volume = scratch.resolve("volume");
@@ -182,7 +177,6 @@ class SidecarTest {
     assertThat(sidecar.await().status()).isZero();
   }
 
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldLeaveNoPasswordInACoreDump() throws Exception {
     assumeTrue(
@@ -214,7 +208,6 @@ class SidecarTest {
     }
   }
 
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldTakeANewConfigurationKeepTheOldOneIfItIsBrokenAndLeaveNothingBehind()
       throws Exception {
@@ -262,7 +255,6 @@ class SidecarTest {
         .contains("\"member-down\"");
   }
 
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldRemoveItsFileInTimeWhileASyncHangs() throws Exception {
     ProbeProcess sidecar =
@@ -280,7 +272,6 @@ class SidecarTest {
   }
 
   /** Like a container that has used up its share of the processors, or is frozen. */
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldNotBlameTheDiskForItsOwnStandstills() throws Exception {
     Path memory = Path.of("/dev/shm");
@@ -323,14 +314,8 @@ class SidecarTest {
    * Starts the process so that each fdatasync takes this much longer, except those of its practice.
    */
   private ProbeProcess startWithSlowSyncs(long micros, String... arguments) throws IOException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
-    // The disk is not to wait for a processor: strace alone gets one at once.
+    Require.programs("strace");
     List<String> launcher =
-        new ArrayList<>(
-            "root".equals(System.getProperty("user.name"))
-                ? List.of("chrt", "-R", "-f", "1")
-                : List.of());
-    launcher.addAll(
         List.of(
             "strace",
             "-f",
@@ -341,9 +326,7 @@ class SidecarTest {
             "trace=fdatasync",
             "-e",
             // The probe first practises with 2,500 calls in memory.
-            "inject=fdatasync:delay_enter=" + micros + ":when=2520+"));
-    // chrt -R also takes the raised priority from the children of strace (sched(7)).
-    launcher.addAll(Priority.raised(List.of()));
+            "inject=fdatasync:delay_enter=" + micros + ":when=2520+");
     return ProbeProcess.start(scratch, launcher, arguments);
   }
 
@@ -384,7 +367,6 @@ class SidecarTest {
     return "http://" + sidecar.said().replaceAll("(?s).*listening on (\\S+).*", "$1");
   }
 
-  @FullTier("waits for what passes, hangs or stands still")
   @Test
   void shouldWaitForADirectoryThatIsNotThereAndForOneThatVanishes() throws Exception {
     Path later = scratch.resolve("later");
@@ -402,7 +384,7 @@ class SidecarTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldSeeTheMemberGoAndComeBack(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {

@@ -8,7 +8,6 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.live.loop.MemberSources;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The command on a real member to which somebody writes. */
-@HighPriority
 class TopTest {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -171,7 +169,7 @@ class TopTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldPrintALineForEachCountUntilASignal(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path scratch) throws Exception {
     build.require();

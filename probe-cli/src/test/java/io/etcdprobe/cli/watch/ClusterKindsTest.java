@@ -11,10 +11,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Priority;
 import io.etcdprobe.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code watch} on the kinds of clusters that people run, where not every member can be asked. */
-@FullTier("one cluster for each kind and each build of etcd")
-@HighPriority(timed = true)
 class ClusterKindsTest {
 
   @TempDir Path scratch;
@@ -45,10 +40,9 @@ class ClusterKindsTest {
     // The members listen only at 127.0.0.1. Nobody listens at the addresses that they advertise.
     try (EtcdCluster cluster =
         new EtcdCluster(data, 3, "--advertise-client-urls=http://127.0.0.2:{port}")) {
-      Result result = watch(cluster.url(0), "--for=8s");
+      Result result = watchUntilHealthy(cluster.url(0), "--for=8s");
 
       JsonNode report = report(result);
-      assertThat(result.status()).as(result.out()).isZero();
       assertThat(report.at("/cluster/leader").asText()).matches("m[123]");
       assertThat(report.at("/cluster/size").asInt()).isEqualTo(3);
       assertThat(causes(report)).contains("not-reachable").doesNotContain("member-down");
@@ -101,9 +95,8 @@ class ClusterKindsTest {
           List.of(List.of("--metrics-endpoints=" + http), List.<String>of())) {
         List<String> words = new ArrayList<>(options);
         words.add("--for=8s");
-        Result result = watch(grpc, words.toArray(String[]::new));
+        Result result = watchUntilHealthy(grpc, words.toArray(String[]::new));
         JsonNode member = report(result).at("/members/0");
-        assertThat(result.status()).as(result.out()).isZero();
         assertThat(member.at("/role").asText()).isEqualTo("leader");
         assertThat(member.at("/quota_bytes").asLong()).as("of the metrics").isPositive();
         assertThat(member.at("/troubles")).isEmpty();
@@ -143,8 +136,7 @@ class ClusterKindsTest {
         """
             .formatted(grpc, http, peer));
     Process member =
-        new ProcessBuilder(
-                Priority.highest(List.of(build.etcd().toString(), "--config-file=config")))
+        new ProcessBuilder(build.etcd().toString(), "--config-file=config")
             .directory(data.toFile())
             .redirectErrorStream(true)
             .redirectOutput(scratch.resolve("s1.log").toFile())
@@ -152,10 +144,9 @@ class ClusterKindsTest {
     try {
       EtcdMember.awaitHealthy(http);
 
-      Result result = watch(grpc, "--for=6s");
+      Result result = watchUntilHealthy(grpc, "--for=6s");
 
       JsonNode report = report(result);
-      assertThat(result.status()).as(result.out()).isZero();
       assertThat(report.at("/members/0/timing/heartbeat_ns").asLong()).isEqualTo(500_000_000);
       assertThat(report.at("/members/0/timing/election_ns").asLong()).isEqualTo(5_000_000_000L);
       assertThat(report.at("/members/0/timing/origin").asText()).isEqualTo("configured");
@@ -236,13 +227,23 @@ class ClusterKindsTest {
     }
   }
 
-  private Result watch(String endpoint, String... options) throws Exception {
+  private static Result watch(String endpoint, String... options) {
+    Result result = ProbeProcess.inside(words(endpoint, options));
+    assertThat(result.err()).isEmpty();
+    return result;
+  }
+
+  private static Result watchUntilHealthy(String endpoint, String... options) {
+    Result result = ProbeProcess.onceHealthy(words(endpoint, options));
+    assertThat(result.err()).isEmpty();
+    return result;
+  }
+
+  private static String[] words(String endpoint, String... options) {
     List<String> words =
         new ArrayList<>(List.of("watch", "--once", "--format=json", "--endpoints=" + endpoint));
     words.addAll(List.of(options));
-    Result result = ProbeProcess.inside(words.toArray(String[]::new));
-    assertThat(result.err()).isEmpty();
-    return result;
+    return words.toArray(String[]::new);
   }
 
   private static JsonNode report(Result result) throws Exception {

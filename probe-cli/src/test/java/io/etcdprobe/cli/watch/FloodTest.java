@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One key is written until the quota is reached. */
-@FullTier("fills a database, which takes most of a minute")
-@HighPriority
 class FloodTest {
 
   private static final String KEY = "configmaps/kube-system/extension-apiserver-authentication";

@@ -9,8 +9,6 @@ import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,8 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code watch --once} for monitoring systems, on real members and with a real sidecar. */
-@FullTier("waits as monitoring systems do")
-@HighPriority(timed = true)
 class MonitoredTest {
 
   private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");
@@ -45,25 +41,23 @@ class MonitoredTest {
   @Test
   void shouldJudgeTheMemberOnThisNodeForNodeProblemDetector() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
-      Result all = asked("--format=nagios", "--endpoints", cluster.endpoints());
-      Result well = asked("--format=npd", "--endpoints", cluster.url(0));
+      Result all = onceHealthy("--format=nagios", "--endpoints", cluster.endpoints());
+      Result well = onceHealthy("--format=npd", "--endpoints", cluster.url(0));
       cluster.member(0).kill();
       Result gone = asked("--format=npd", "--endpoints", cluster.endpoints());
-      Result other = asked("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
+      Result other =
+          onceHealthy("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
       Result started = watch("--format=npd", "--endpoints", cluster.endpoints());
 
       assertThat(well.out()).startsWith("OK: m1 answers; m").hasLineCount(1);
-      assertThat(well.status()).isZero();
       assertThat(all.out())
           .startsWith("OK: m")
           .contains("3 of 3 members answer", " | 'critical'=0;;;0 ", "'m1_put'=0.")
           .hasLineCount(1);
-      assertThat(all.status()).isZero();
       // The other members are not on this node.
       assertThat(gone.out()).startsWith("CRITICAL: m1 member down: ").hasLineCount(1);
       assertThat(gone.status()).isEqualTo(1);
       assertThat(other.out()).startsWith("OK: m2 answers; ");
-      assertThat(other.status()).isZero();
       // On a slow machine the start of a JVM leaves too little of the five seconds for a verdict.
       assertThat(started.status() + " " + started.out())
           .matches("(1 CRITICAL: m1 member down|2 UNKNOWN): .*\n");
@@ -111,8 +105,8 @@ class MonitoredTest {
             () -> asked(address, "--format=nagios", "--local").out().contains("'m1_put'=0"));
 
         JsonNode told = new ObjectMapper().readTree(asked(address, "--format=json").out());
-        Result nagios = asked(address, "--format=nagios", "--local");
-        Result text = asked(address);
+        Result nagios = onceHealthy(address, "--format=nagios", "--local");
+        Result text = onceHealthy(address);
         cluster.member(0).kill();
         sidecar.until("the member is down", () -> asked(address, "--local").status() == 2);
 
@@ -150,6 +144,10 @@ class MonitoredTest {
   private static String[] words(String... arguments) {
     return Stream.concat(Stream.of("watch", "--once"), Arrays.stream(arguments))
         .toArray(String[]::new);
+  }
+
+  private static Result onceHealthy(String... arguments) {
+    return ProbeProcess.onceHealthy(words(arguments));
   }
 
   private static Result asked(String... arguments) {

@@ -10,8 +10,6 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code watch} on real clusters. */
-@HighPriority
 class WatchTest {
 
   @TempDir Path scratch;
@@ -42,7 +39,7 @@ class WatchTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("io.etcdprobe.testing.EtcdBuild#ofTier")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldSeeAHealthyClusterNameItsMembersAndEndSoon(EtcdBuild build) throws Exception {
     EtcdCluster cluster = EtcdCluster.shared(build);
     ProbeProcess watch =
@@ -79,7 +76,6 @@ class WatchTest {
     assertThat(result.err()).isEmpty();
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void shouldNameTheMemberThatGoesDownAndTheOneThatIsPaused() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -129,7 +125,6 @@ class WatchTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void shouldGoOnWithTheOthersAndSayWhy() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
@@ -152,7 +147,6 @@ class WatchTest {
   }
 
   /** etcd's listener for metrics does not speak gRPC. */
-  @FullTier("a real cluster of its own")
   @Test
   void shouldNotCallItWellWhereNobodyAnswersOverGrpc() throws Exception {
     String metrics = "http://127.0.0.1:" + FreePorts.one();
@@ -166,7 +160,6 @@ class WatchTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void shouldWriteNothingWhenItIsToldTo() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
@@ -184,8 +177,8 @@ class WatchTest {
 
       List<String> writing = new ArrayList<>(List.of(common));
       writing.add(cluster.url(0));
-      Result written = ProbeProcess.inside(writing.toArray(String[]::new));
-      assertThat(written.status()).isZero();
+      Result written = ProbeProcess.onceHealthy(writing.toArray(String[]::new));
+
       assertThat(new ObjectMapper().readTree(written.out()).at("/members/0/latency/put").asLong())
           .isPositive();
       assertThat(keys(cluster)).as("test writes store nothing").isEqualTo("0");
@@ -237,7 +230,6 @@ class WatchTest {
     assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
   }
 
-  @FullTier("a process for each variable; the next test takes two of them")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -272,7 +264,6 @@ class WatchTest {
         .doesNotContain("hunter2");
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void shouldFindMembersThatAdvertiseIpv6AndTakeEtcdctlsEndpoints() throws Exception {
     assumeTrue(ipv6(), "needs IPv6 on loopback");
@@ -308,7 +299,6 @@ class WatchTest {
     }
   }
 
-  @FullTier("a real cluster of its own")
   @Test
   void shouldGoOnWhereAMemberAdvertisesANameThatHasNoAddress() throws Exception {
     try (EtcdCluster cluster =

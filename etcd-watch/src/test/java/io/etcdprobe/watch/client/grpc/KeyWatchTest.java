@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,11 +14,9 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
-import io.etcdprobe.watch.client.http.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -47,7 +46,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@HighPriority
 class KeyWatchTest {
 
   private static final long LONG = TimeUnit.MINUTES.toNanos(1);
@@ -91,7 +89,7 @@ class KeyWatchTest {
   /** Starts a watch, and returns once the member has it. */
   private static CompletableFuture<ReadResult<KeyActivity>> started(
       KeyWatch watch, KeyWatch.Request request) throws Exception {
-    Await.until("the member has dropped the watch of the test before", () -> !isWatched());
+    await("the member has dropped the watch of the test before").until(() -> !isWatched());
     CompletableFuture<ReadResult<KeyActivity>> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(
@@ -102,7 +100,7 @@ class KeyWatchTest {
                 result.completeExceptionally(defect);
               }
             });
-    Await.until("the watch has begun", () -> result.isDone() || isWatched());
+    await("the watch has begun").until(() -> result.isDone() || isWatched());
     return result;
   }
 

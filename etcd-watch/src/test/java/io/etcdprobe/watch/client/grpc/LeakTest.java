@@ -1,12 +1,11 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.watch.client.access.Access;
-import io.etcdprobe.watch.client.http.Await;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.IOException;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Timeout;
  * and heap must be what they were after the first few hundred cycles. {@code -Dleak.cycles=10000}
  * makes it long.
  */
-@FullTier("fails thousands of times")
 @Timeout(600)
 class LeakTest {
 
@@ -146,7 +144,7 @@ class LeakTest {
       Held before = Held.now();
       fail(members, CYCLES - SETTLED);
       AtomicReference<Held> after = new AtomicReference<>(Held.now());
-      Await.until("as little as before: " + before, () -> !look(after).exceeds(before));
+      await("as little as before: " + before).until(() -> !look(after).exceeds(before));
       members.forEach(MemberSource::close);
     }
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +9,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.NameService;
-import io.etcdprobe.watch.client.http.Await;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
@@ -22,7 +22,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A real member with TLS that listens on an IPv6 address only, asked at the address and by names.
  */
 @Timeout(180)
-@EnabledIf("possible")
-@HighPriority
+@EnabledIf(value = "hasIpv6", disabledReason = "needs IPv6 on loopback")
 class MemberAddressTest {
 
   private static final InetAddress IPV4 = InetAddress.ofLiteral("127.0.0.1");
@@ -59,9 +57,9 @@ class MemberAddressTest {
   private static EtcdMember etcd;
   private static int port;
 
-  static boolean possible() {
+  static boolean hasIpv6() {
     try (ServerSocket _ = new ServerSocket(0, 1, IPV6)) {
-      return EtcdBuild.installed() && Files.isExecutable(Path.of("/usr/bin/openssl"));
+      return true;
     } catch (IOException noIpv6) {
       return false;
     }
@@ -69,6 +67,7 @@ class MemberAddressTest {
 
   @BeforeAll
   static void startMember() throws Exception {
+    Require.programs("etcd", "openssl");
     Asked.silenceLoggers();
     threads = new GrpcThreads();
     pki = Pki.make(directory, "ca");
@@ -85,7 +84,7 @@ class MemberAddressTest {
             "--cert-file=" + member.certificate(),
             "--key-file=" + member.key());
     try (MemberGrpc asked = grpc("[::1]", null, NOBODY, Asked.PATIENT)) {
-      Await.until("it leads", () -> !etcd.alive() || asked.linearizableRead("a").ok());
+      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
     }
   }
 

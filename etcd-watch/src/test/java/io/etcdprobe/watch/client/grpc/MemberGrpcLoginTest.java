@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,13 +9,11 @@ import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
-import io.etcdprobe.watch.client.http.Await;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-@HighPriority
 class MemberGrpcLoginTest {
 
   private static final String KEY = "/etcd-probe/canary";
@@ -57,7 +55,7 @@ class MemberGrpcLoginTest {
     threads = new GrpcThreads();
     etcd = EtcdMember.launch(given, home, "--bcrypt-cost=4");
     try (MemberGrpc asked = member(null, null)) {
-      Await.until("it leads", () -> !etcd.alive() || asked.linearizableRead("a").ok());
+      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
     }
     etcd.ctl("user", "add", "root:rootpw");
     etcd.ctl("role", "add", "probe");
@@ -179,7 +177,7 @@ class MemberGrpcLoginTest {
       answer(member.emptyWrite(KEY));
       etcd.kill();
       etcd.restart();
-      Await.until("it is back", () -> stranger.emptyWrite(KEY).ok());
+      await("it is back").until(() -> stranger.emptyWrite(KEY).ok());
       answer(member.emptyWrite(KEY));
     }
   }
@@ -218,12 +216,14 @@ class MemberGrpcLoginTest {
       error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED);
       long before = logins();
       Files.writeString(file, "");
-      Await.until(
-          "the empty file is told",
-          () -> String.valueOf(member.emptyWrite(KEY).error()).contains("has no password in its"));
+      await("the empty file is told")
+          .until(
+              () ->
+                  String.valueOf(member.emptyWrite(KEY).error())
+                      .contains("has no password in its"));
       assertThat(logins()).as("the same password is not tried again").isEqualTo(before);
       Files.writeString(file, "second\n");
-      Await.until("it is let in", () -> member.emptyWrite(KEY).ok());
+      await("it is let in").until(() -> member.emptyWrite(KEY).ok());
     }
   }
 
@@ -245,7 +245,7 @@ class MemberGrpcLoginTest {
                 Credentials.of(new Access(null, null, null, null, "probe", "right")),
                 Asked.PATIENT,
                 threads)) {
-      Await.until("it leads", () -> !open.alive() || member.linearizableRead("a").ok());
+      await("it leads").until(() -> !open.alive() || member.linearizableRead("a").ok());
       answer(member.emptyWrite(KEY));
     }
   }

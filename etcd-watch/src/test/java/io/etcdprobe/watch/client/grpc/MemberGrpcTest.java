@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,13 +16,11 @@ import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
-import io.etcdprobe.watch.client.http.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,7 +48,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-@HighPriority
 class MemberGrpcTest {
 
   private static final Duration SHORT = Duration.ofMillis(300);
@@ -83,7 +81,7 @@ class MemberGrpcTest {
 
   private static void awaitLeader(EtcdMember member) throws AccessException {
     try (MemberGrpc asked = member(member.endpoint(), Duration.ofSeconds(2))) {
-      Await.until("it leads", () -> !member.alive() || asked.linearizableRead("a").ok());
+      await("it leads").until(() -> !member.alive() || asked.linearizableRead("a").ok());
     }
   }
 
@@ -234,7 +232,7 @@ class MemberGrpcTest {
                     outcome.complete(member.status());
                     interrupted.complete(Thread.currentThread().isInterrupted());
                   });
-      Await.until("waits for the answer", () -> asking.getState() == Thread.State.WAITING);
+      await("waits for the answer").until(() -> asking.getState() == Thread.State.WAITING);
       assertThat(outcome).isNotDone();
       asking.interrupt();
       assertThat(outcome.get(40, TimeUnit.SECONDS).ok()).isFalse();
@@ -296,7 +294,7 @@ class MemberGrpcTest {
 
   private static double secondsUntilAnswered(MemberGrpc member) {
     long start = System.nanoTime();
-    Await.until("it answers", () -> member.status().ok());
+    await("it answers").until(() -> member.status().ok());
     return (System.nanoTime() - start) / 1e9;
   }
 
@@ -321,7 +319,7 @@ class MemberGrpcTest {
       assertThat(answered).isGreaterThan(10);
       assertThat(put.join().ok()).isFalse();
       two.resume();
-      Await.until("it writes again", () -> member.emptyWrite("/etcd-probe/canary").ok());
+      await("it writes again").until(() -> member.emptyWrite("/etcd-probe/canary").ok());
     }
   }
 
@@ -336,8 +334,8 @@ class MemberGrpcTest {
       for (int i = 0; i < 500; i++) {
         error(member.status(), Kind.REFUSED);
       }
-      Await.until("descriptors are closed", () -> descriptors() <= descriptors + 5);
-      Await.until("threads have ended", () -> Thread.activeCount() <= running + 2);
+      await("descriptors are closed").until(() -> descriptors() <= descriptors + 5);
+      await("threads have ended").until(() -> Thread.activeCount() <= running + 2);
       assertThat(Thread.getAllStackTraces().keySet().stream().map(Thread::getName))
           .noneMatch(name -> name.startsWith("grpc-"));
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,11 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
-import io.etcdprobe.watch.client.http.Await;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.URI;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-@HighPriority
 class MemberGrpcTlsTest {
 
   /** A fault late in a handshake of TLS 1.3 may show in several ways. */
@@ -70,7 +68,7 @@ class MemberGrpcTlsTest {
             "--client-cert-auth",
             "--trusted-ca-file=" + pki.caFile());
     try (MemberGrpc asked = member(access(pki, probe, null))) {
-      Await.until("it leads", () -> !etcd.alive() || asked.linearizableRead("a").ok());
+      await("it leads").until(() -> !etcd.alive() || asked.linearizableRead("a").ok());
     }
   }
 
@@ -186,7 +184,7 @@ class MemberGrpcTlsTest {
       try (MemberGrpc up =
           new MemberGrpc(
               plain.endpoint(), Credentials.of(Access.PLAIN), Duration.ofSeconds(2), threads)) {
-        Await.until("it answers", () -> up.status().ok());
+        await("it answers").until(() -> up.status().ok());
       }
       try (MemberGrpc member =
           new MemberGrpc(tls, Credentials.of(access(pki, probe, null)), Asked.PATIENT, threads)) {

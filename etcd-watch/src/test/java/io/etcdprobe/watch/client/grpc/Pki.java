@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.grpc;
 
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,6 +133,7 @@ public final class Pki {
   }
 
   public void openssl(String... arguments) throws IOException, InterruptedException {
+    Require.programs("openssl");
     List<String> command = new ArrayList<>(List.of("openssl"));
     command.addAll(List.of(arguments));
     Programs.run(new ProcessBuilder(command).directory(directory.toFile()));

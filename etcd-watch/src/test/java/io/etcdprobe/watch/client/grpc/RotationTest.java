@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,12 +10,10 @@ import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.Identity;
-import io.etcdprobe.watch.client.http.Await;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
@@ -33,16 +32,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real member that requires client certificates is asked while our files and its own are rotated.
  */
-@FullTier("waits until certificates expire")
 @Timeout(120)
-@EnabledIf("io.etcdprobe.testing.EtcdBuild#installed")
-@HighPriority
 class RotationTest {
 
   /**
@@ -67,6 +62,7 @@ class RotationTest {
 
   @BeforeAll
   static void makeKeys() throws Exception {
+    Require.programs("etcd", "openssl");
     Asked.silenceLoggers();
     old = Pki.make(made, "old");
     young = Pki.make(made, "young");
@@ -142,13 +138,13 @@ class RotationTest {
 
     void awaitAnswers(int more) {
       int before = answers.get();
-      Await.until("answers", () -> answers.get() >= before + more);
+      await("answers").until(() -> answers.get() >= before + more);
     }
 
     @Override
     public void close() {
       thread.interrupt();
-      Await.until("it has ended", () -> !thread.isAlive());
+      await("it has ended").until(() -> !thread.isAlive());
     }
   }
 
@@ -161,14 +157,14 @@ class RotationTest {
         MemberSources sources = new MemberSources(credentials, TIMEOUT, MetricsEndpoints.NONE);
         MemberSource member =
             sources.source(URI.create(relay.endpoint().toString().replace("http", "https")))) {
-      Await.until("it leads", () -> !etcd.alive() || member.linearizableRead("a").ok());
+      await("it leads").until(() -> !etcd.alive() || member.linearizableRead("a").ok());
       try (Asking asking = new Asking(member)) {
         asking.awaitAnswers(20);
         int connections = relay.accepted();
         Identity before = credentials.identity();
         use(both, young.issue("young-probe", "DNS:probe"));
-        Await.until("rotated", () -> credentials.identity() != before);
-        Await.until("connected anew", () -> relay.accepted() >= connections + 2);
+        await("rotated").until(() -> credentials.identity() != before);
+        await("connected anew").until(() -> relay.accepted() >= connections + 2);
         asking.awaitAnswers(20);
         assertThat(asking.failures).as("no question suffered").isEmpty();
       }
@@ -177,7 +173,7 @@ class RotationTest {
           "--cert-file=" + youngMember.certificate(),
           "--key-file=" + youngMember.key(),
           "--trusted-ca-file=" + young.caFile());
-      Await.until("it leads again", () -> member.linearizableRead("a").ok());
+      await("it leads again").until(() -> member.linearizableRead("a").ok());
       assertThat(member.health().ok()).as("asked by the young, told by the young").isTrue();
       assertThat(sources.notices()).isEmpty();
     }
@@ -190,20 +186,20 @@ class RotationTest {
     try (EtcdMember etcd = start(data);
         MemberSources sources = new MemberSources(credentials, TIMEOUT, MetricsEndpoints.NONE);
         MemberSource member = sources.source(etcd.endpoint())) {
-      Await.until("it leads", () -> !etcd.alive() || member.linearizableRead("a").ok());
+      await("it leads").until(() -> !etcd.alive() || member.linearizableRead("a").ok());
       // Only now, as the start of a member may take longer than this certificate lasts.
       Identity first = credentials.identity();
       use(old.caFile(), old.issueUntil("brief-probe", Instant.now().plusSeconds(4)));
-      Await.until("it is used", () -> member.status().ok() && credentials.identity() != first);
-      Await.until("it has expired", () -> member.status().ok() && !sources.notices().isEmpty());
+      await("it is used").until(() -> member.status().ok() && credentials.identity() != first);
+      await("it has expired").until(() -> member.status().ok() && !sources.notices().isEmpty());
       answer(member.status());
       etcd.kill();
       etcd.restart();
-      Await.until("it is back", () -> kind(member.status()) == Kind.TLS);
+      await("it is back").until(() -> kind(member.status()) == Kind.TLS);
       assertThat(error(member.status(), Kind.TLS).text()).contains("tls.crt has expired at 2");
       assertThat(error(member.health(), Kind.TLS).text()).contains("tls.crt has expired at 2");
       use(old.caFile(), old.issue("fresh-probe", "DNS:probe"));
-      Await.until("it is let in", () -> member.status().ok());
+      await("it is let in").until(() -> member.status().ok());
       answer(member.health());
       assertThat(sources.notices()).isEmpty();
     }

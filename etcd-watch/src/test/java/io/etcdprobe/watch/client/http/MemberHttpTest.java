@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -281,7 +282,7 @@ class MemberHttpTest {
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .isBetween(SHORT, Duration.ofSeconds(5));
       assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
-      Await.until("the connection is given up", () -> server.ended() == server.accepted());
+      await("the connection is given up").until(() -> server.ended() == server.accepted());
       return fault;
     }
   }
@@ -373,7 +374,7 @@ class MemberHttpTest {
               }
             })) {
       assertThat(fault(member(server, LONG)).kind()).isEqualTo(Kind.TOO_LARGE);
-      Await.until("the connection is given up", () -> server.ended() == server.accepted());
+      await("the connection is given up").until(() -> server.ended() == server.accepted());
     }
   }
 
@@ -467,7 +468,7 @@ class MemberHttpTest {
         asking.join(Duration.ofSeconds(10));
         assertThat(asking.isAlive()).isFalse();
         assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
-        Await.until("the connection is given up", () -> server.ended() == 1);
+        await("the connection is given up").until(() -> server.ended() == 1);
       }
     }
   }
@@ -479,12 +480,12 @@ class MemberHttpTest {
       MemberHttp bad = member(server, Duration.ofMillis(25));
       MemberHttp gone = member(refused, LONG);
       fail(bad, gone, 100);
-      Await.until("settled", () -> server.ended() == server.accepted());
+      await("settled").until(() -> server.ended() == server.accepted());
       long descriptors = descriptors();
       int threads = Thread.activeCount();
       fail(bad, gone, 1500);
-      Await.until("all connections ended", () -> server.ended() == server.accepted());
-      Await.until("all descriptors closed", () -> descriptors() <= descriptors + 8);
+      await("all connections ended").until(() -> server.ended() == server.accepted());
+      await("all descriptors closed").until(() -> descriptors() <= descriptors + 8);
       assertThat(Thread.activeCount()).isLessThanOrEqualTo(threads + 16);
     }
   }
@@ -566,7 +567,7 @@ class MemberHttpTest {
       member.metrics(PARSER);
       member.close();
       assertThatThrownBy(() -> member.metrics(PARSER)).isInstanceOf(SourceException.class);
-      Await.until("its connection is closed", () -> server.ended() == 1);
+      await("its connection is closed").until(() -> server.ended() == 1);
     }
   }
 

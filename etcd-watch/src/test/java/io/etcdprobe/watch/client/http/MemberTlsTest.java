@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -200,7 +201,7 @@ class MemberTlsTest {
             new MemberHttp(() -> context, server.https("127.0.0.1"), Duration.ofMillis(300))) {
       assertThat(catchThrowableOfType(SourceException.class, () -> silent.metrics(PARSER)).kind())
           .isEqualTo(Kind.TIMEOUT);
-      Await.until("the connection is given up", () -> server.ended() == server.accepted());
+      await("the connection is given up").until(() -> server.ended() == server.accepted());
     }
   }
 }

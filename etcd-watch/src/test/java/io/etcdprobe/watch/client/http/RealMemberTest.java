@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -11,7 +12,6 @@ import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.HighPriority;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.nio.file.Path;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Everything that a live member tells, and what is said after it is gone. */
 @Timeout(120)
-@HighPriority
 class RealMemberTest {
 
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";
@@ -40,7 +39,7 @@ class RealMemberTest {
     try (EtcdMember real = EtcdMember.launch(build, directory);
         MemberHttp member =
             new MemberHttp(RealMemberTest::noTls, real.endpoint(), Duration.ofSeconds(10))) {
-      Await.until("it leads", () -> !real.alive() || leads(member));
+      await("it leads").until(() -> !real.alive() || leads(member));
 
       MetricsReading first = member.metrics(PARSER);
       Buckets fsync = Objects.requireNonNull(first.histogram(FSYNC));

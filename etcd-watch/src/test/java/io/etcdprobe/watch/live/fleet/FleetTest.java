@@ -11,7 +11,6 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.member.ReadError;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.live.loop.Canary;
@@ -246,7 +245,6 @@ class FleetTest {
    * The faults begin three seconds after a round. Among many, a first sign is looked for each
    * second, and the rest is asked for only then.
    */
-  @FullTier("minutes of hundreds of clusters, by a clock that the test moves")
   @Test
   void shouldNameEachFaultAboutAsSoonAsAWatchOfItsOwn() {
     fleet.follow(Stream.of(Fault.values()).map(fault -> plan(fault.name())).toList());
@@ -289,7 +287,6 @@ class FleetTest {
     }
   }
 
-  @FullTier("minutes of hundreds of clusters, by a clock that the test moves")
   @Test
   void shouldNotLetClustersThatHangKeepTheOthersWaiting() {
     follow(0, 14);
@@ -315,7 +312,6 @@ class FleetTest {
   }
 
   /** Only so many can be looked at closely. */
-  @FullTier("minutes of hundreds of clusters, by a clock that the test moves")
   @Test
   void shouldFindEachMemberThatIsDownInMoreClustersThanItLooksAtClosely() {
     int clusters = 2 * FULL_RATE;

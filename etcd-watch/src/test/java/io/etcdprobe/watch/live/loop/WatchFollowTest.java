@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.MemberReport;
@@ -12,7 +13,6 @@ import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
-import io.etcdprobe.watch.client.http.Await;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -46,15 +46,15 @@ class WatchFollowTest {
     met.putAll(Map.of(FIRST, "1", SECOND, "2"));
     try (Watch watch = watch(HERE, SECOND)) {
       // The member at the given endpoint is down. So nobody knows yet that it is the listed member.
-      Await.until("it is found", () -> names(watch).contains("m1"));
+      await("it is found").until(() -> names(watch).contains("m1"));
       assertThat(asked).contains(FIRST);
 
       met.put(HERE, "1");
-      Await.until("it is known again", () -> names(watch).equals(List.of("m1", "m2")));
+      await("it is known again").until(() -> names(watch).equals(List.of("m1", "m2")));
 
       int before = refused.get();
       met.remove(HERE);
-      Await.until("nobody is here", () -> refused.get() >= before + 10);
+      await("nobody is here").until(() -> refused.get() >= before + 10);
       assertThat(reachable(watch)).as("it answers at the other address").isEqualTo(2);
       assertThat(names(watch)).containsExactly("m1", "m2");
     }
@@ -65,12 +65,12 @@ class WatchFollowTest {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
     met.putAll(Map.of(HERE, "1", SECOND, "2"));
     try (Watch watch = watch(HERE)) {
-      Await.until("both answer", () -> reachable(watch) == 2);
+      await("both answer").until(() -> reachable(watch) == 2);
 
       met.remove(SECOND);
       met.put(MOVED, "2");
       listed = List.of(member("1", "m1", FIRST), member("2", "m2", MOVED));
-      Await.until("it answers again", () -> reachable(watch) == 2 && asked.contains(MOVED));
+      await("it answers again").until(() -> reachable(watch) == 2 && asked.contains(MOVED));
       assertThat(names(watch)).containsExactly("m1", "m2");
     }
   }

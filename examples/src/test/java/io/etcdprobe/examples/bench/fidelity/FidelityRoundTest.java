@@ -1,16 +1,16 @@
 package io.etcdprobe.examples.bench.fidelity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Load;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Seen;
 import io.etcdprobe.examples.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.examples.bench.parts.TraceFs;
 import io.etcdprobe.examples.process.Cleanup;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,13 +28,9 @@ class FidelityRoundTest {
 
   @BeforeEach
   void needsTheKernelsAccountAndEtcd() {
-    assumeThat(TraceFs.missing(FidelityRound.EVENTS)).as("the kernel's account").isEmpty();
-    assumeThat(onPath("etcd")).as("etcd on the path").isTrue();
-  }
-
-  private static boolean onPath(String program) {
-    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+    Require.programs("etcd");
+    String missing = TraceFs.missing(FidelityRound.EVENTS);
+    assumeTrue(missing.isEmpty(), missing);
   }
 
   @Test

@@ -7,8 +7,7 @@ import io.etcdprobe.examples.process.Cleanup;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
-import io.etcdprobe.testing.FullTier;
-import io.etcdprobe.testing.HighPriority;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged sidecar, with the options that its launcher gives the JVM, beside real members. */
-@FullTier("a part of the benchmarks, with a real cluster")
-@HighPriority
 class SidecarProcessTest {
 
   private static final Duration WATCHED = Duration.ofSeconds(8);
@@ -34,7 +31,7 @@ class SidecarProcessTest {
   @Test
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
   void shouldAskEveryMemberOverConnectionsThatItKeeps(@TempDir Path directory) throws Exception {
-    Tool.need("etcd");
+    Require.programs("etcd");
     String program = Tool.distribution().resolve("bin/etcd-probe").toString();
     try (Cleanup cleanup = new Cleanup("sidecar")) {
       EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());

@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.host.noise;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class GcLogTest {
@@ -19,7 +19,8 @@ class GcLogTest {
       long before = System.nanoTime();
       System.gc();
       long after = System.nanoTime();
-      awaitCollectionUntil(after + 5 * SECOND, before - SECOND);
+      await("the collection is reported")
+          .until(() -> collections.covered(before - SECOND, System.nanoTime()) > 0);
 
       assertThat(log.count()).isPositive();
       assertThat(log.nanos()).isNotNegative();
@@ -27,12 +28,6 @@ class GcLogTest {
       long edge = TimeUnit.MILLISECONDS.toNanos(4);
       assertThat(collections.covered(before - edge, after + edge)).isPositive();
       assertThat(collections.covered(after + edge, after + SECOND)).isZero();
-    }
-  }
-
-  private void awaitCollectionUntil(long deadline, long from) {
-    while (deadline - System.nanoTime() > 0 && collections.covered(from, System.nanoTime()) == 0) {
-      LockSupport.parkNanos(1_000_000);
     }
   }
 

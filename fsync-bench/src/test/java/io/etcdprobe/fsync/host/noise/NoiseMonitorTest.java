@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.noise;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
@@ -17,8 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,14 +47,6 @@ class NoiseMonitorTest {
     Path file = root.resolve(path);
     Files.createDirectories(file.resolveSibling(""));
     Files.writeString(file, text);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      assertThat(deadline - System.nanoTime()).as("time left").isPositive();
-      LockSupport.parkNanos(MILLI);
-    }
   }
 
   @Test
@@ -101,7 +92,7 @@ class NoiseMonitorTest {
         sys.resolve("class/block/vda"));
     int own = Math.toIntExact(ProcessHandle.current().pid());
     try (NoiseMonitor monitor = NoiseMonitor.start(target("vda"), Long.MAX_VALUE, proc, sys)) {
-      await(NoiseMonitorTest::hasReadTheProcesses);
+      await("the processes are read").until(NoiseMonitorTest::hasReadTheProcesses);
       writer(own, "java", 99_999);
       writer(own + 1, "etcd", 4000);
       writer(own + 2, "backup", 9000);
@@ -151,7 +142,7 @@ class NoiseMonitorTest {
           proc.resolve("stat"),
           StandardCopyOption.ATOMIC_MOVE,
           StandardCopyOption.REPLACE_EXISTING);
-      await(() -> steal.covered(before, System.nanoTime()) > 0);
+      await("the steal is seen").until(() -> steal.covered(before, System.nanoTime()) > 0);
 
       assertThat(sampler.finish("vda", 0, List.of()).stealRatio()).isEqualTo(0.9);
     }
@@ -167,7 +158,8 @@ class NoiseMonitorTest {
       assertThat(monitor.throttledRatio()).isZero();
       long start = System.nanoTime();
       write(sys, "fs/cgroup/pod/cpu.stat", "nr_throttled 9\nthrottled_usec 60000000\n");
-      await(() -> monitor.originOf(start, System.nanoTime()) == StallOrigin.PROBE);
+      await("the throttling is seen")
+          .until(() -> monitor.originOf(start, System.nanoTime()) == StallOrigin.PROBE);
 
       assertThat(monitor.throttledRatio()).isEqualTo(1);
       monitor.beginMeasuring();
@@ -197,7 +189,7 @@ class NoiseMonitorTest {
     HiccupMeter meter = new HiccupMeter(hiccups);
     meter.start();
     long from = System.nanoTime();
-    await(() -> System.nanoTime() - from > 50 * MILLI);
+    await("50ms have passed").until(() -> System.nanoTime() - from > 50 * MILLI);
     meter.reset();
     LatencyProfile late = meter.finish();
 
@@ -209,7 +201,7 @@ class NoiseMonitorTest {
     HiccupMeter meter = new HiccupMeter(new PauseLog(16));
     meter.start();
     long from = System.nanoTime();
-    await(() -> System.nanoTime() - from > 100 * MILLI);
+    await("100ms have passed").until(() -> System.nanoTime() - from > 100 * MILLI);
     LatencyProfile late = meter.finish();
 
     assertThat(late.count()).isBetween(1L, 100L);
@@ -222,13 +214,14 @@ class NoiseMonitorTest {
     monitor.close();
     monitor.close();
 
-    await(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(
-                    thread ->
-                        thread.getName().equals("hiccups")
-                            || thread.getName().equals("host-sampler")));
+    await("its threads exit")
+        .until(
+            () ->
+                Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(
+                        thread ->
+                            thread.getName().equals("hiccups")
+                                || thread.getName().equals("host-sampler")));
   }
 
   @Test
@@ -237,7 +230,7 @@ class NoiseMonitorTest {
     try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE)) {
       monitor.beginMeasuring();
       long start = System.nanoTime();
-      await(() -> System.nanoTime() - start >= 600 * MILLI);
+      await("600ms have passed").until(() -> System.nanoTime() - start >= 600 * MILLI);
       slowest.offer(start, 600 * MILLI);
       HostNoise noise = monitor.finish(0, -1, slowest, MILLI);
 

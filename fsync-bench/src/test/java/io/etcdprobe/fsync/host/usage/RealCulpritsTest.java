@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.usage;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,8 +13,8 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.real.LoopVolume;
-import io.etcdprobe.testing.FullTier;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
  * time, so each has the others as innocent neighbours. A finding begins four seconds after the
  * jobs.
  */
-@FullTier("jobs on a real disk in real time; UsageReaderTest plays some of them by a script")
 class RealCulpritsTest {
 
   private static final int CALM_SECONDS = 9;
@@ -52,13 +52,11 @@ class RealCulpritsTest {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
 
   /**
-   * The begin of each job. Its priority keeps its pace on a busy machine. A pause starts no
-   * process, and fails when the test has ended. "blocks NAME SIZE" has dd under that name write
-   * five blocks a second: it pads each line to a block.
+   * The begin of each job. A pause starts no process, and fails when the test has ended. "blocks
+   * NAME SIZE" has dd under that name write five blocks a second: it pads each line to a block.
    */
   private static final String PRELUDE =
       """
-      renice -n -15 -p $$; echo -15 > /proc/self/autogroup
       pause() { read -t $1; [ $? -gt 128 ]; }
       ticks() { while echo && pause 0.2; do :; done; }
       named() { mkdir -p $OTHER/$$; ln -s $(type -P $1) $OTHER/$$/$2; echo $OTHER/$$/$2; }
@@ -123,7 +121,7 @@ class RealCulpritsTest {
       for (Play play : Play.values()) {
         Path folder = Files.createDirectory(images.resolve(play.job()));
         LoopVolume volume = LoopVolume.create(folder, 1L << 30, "noinit_itable");
-        assumeTrue(volume != null, "needs root, loop devices and mkfs.ext4");
+        Require.that(volume != null, "root, loop devices and mkfs.ext4");
         volumes.put(play, volume);
         Path path = Objects.requireNonNull(volume).path();
         // The kernel names a process as the link by which it was started.
@@ -177,15 +175,17 @@ class RealCulpritsTest {
         job.descendants().forEach(ProcessHandle::destroyForcibly);
         job.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
       }
-      for (int i = 0; unit && i < 250 && !group.toFile().delete(); i++) {
-        Thread.sleep(20);
+      if (unit) {
+        await("the job's cgroup is empty")
+            .until(() -> group.toFile().delete() || !Files.exists(group));
       }
     }
   }
 
   /** Reads the machine each second. After the calm time, a line lets the job begin. */
   private static Finding watch(Play play, Path volume, Process job) throws Exception {
-    // Other tests really take more memory. So that play sees only the processes of all plays.
+    // Other processes on the machine may take more memory. So that play sees only the processes of
+    // all plays.
     boolean memory = play == Play.FEEDER;
     Path own = Files.createDirectories(directory.resolve("proc"));
     UsageReader reader =

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.pattern.wal;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.fsync.workspace.Workspace;
@@ -8,7 +9,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,11 +76,8 @@ class WalTest {
         wal.append(payload, 0, 1000);
         wal.cut();
       }
-      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      while (segments(workspace).size() > SegmentPurge.KEEP) {
-        assertThat(System.nanoTime() - deadline).as("time left").isNegative();
-        Thread.onSpinWait();
-      }
+      await("old segments are removed")
+          .until(() -> segments(workspace).size() <= SegmentPurge.KEEP);
       assertThat(segments(workspace).getLast().getFileName().toString())
           .startsWith("0000000000000008-");
     }
@@ -119,11 +116,8 @@ class WalTest {
     try (Workspace workspace = Workspace.open(directory);
         Wal wal = new Wal(workspace.wal(), 1000, Wal.SEGMENT_BYTES)) {
       Path next = directory.resolve(workspace.name()).resolve("wal/0.tmp");
-      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-      while (!Files.exists(next) || Files.size(next) != Wal.SEGMENT_BYTES) {
-        assertThat(System.nanoTime() - deadline).as("time left").isNegative();
-        Thread.onSpinWait();
-      }
+      await("the next segment is allocated")
+          .until(() -> Files.exists(next) && Files.size(next) == Wal.SEGMENT_BYTES);
       assertThat(wal.preallocation()).isIn(Preallocation.FALLOCATE, Preallocation.FTRUNCATE);
     }
   }

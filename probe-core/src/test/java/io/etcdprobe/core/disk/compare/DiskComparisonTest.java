@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.testing.FullTier;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,6 @@ class DiskComparisonTest {
   private static final int PAIRS = 100;
 
   /** Writes resemble each other for up to 2 s, or the disk is slower for some seconds. */
-  @FullTier("a hundred comparisons of each kind; the next test makes two of them")
   @ParameterizedTest
   @CsvSource({"10, 0, 40", "100, 0, 40", "300, 0, 40", "100, 0, 10"})
   void shouldCallADiskOfAnyKindLikeItself(int neighbours, int seconds, int length) {
@@ -41,7 +39,6 @@ class DiskComparisonTest {
     assertThat(different).isLessThanOrEqualTo(PAIRS / 20);
   }
 
-  @FullTier("a hundred comparisons of each kind; the next test makes one of them")
   @ParameterizedTest
   @CsvSource({"0, 40, 99", "10, 60, 95"})
   void shouldSeeInLongerOrSteadierRunsToo(int neighbours, int length, int least) {

@@ -1,0 +1,55 @@
+package io.etcdprobe.testing;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * Skips a test, with the reason, when a tool or a privilege is missing. When {@value #STRICT} is
+ * set, as in CI, the test fails instead.
+ *
+ * <p>For what nobody can install, such as a kernel feature, use JUnit's assumptions.
+ */
+public final class Require {
+
+  private static final String STRICT = "REQUIRE_TEST_TOOLS";
+
+  private Require() {}
+
+  /** Requires each of these programs on the path. */
+  public static void programs(String... programs) {
+    for (String program : programs) {
+      that(onPath(program), program + " on the path (see build/install-test-tools)");
+    }
+  }
+
+  /** Requires that the test runs as root. */
+  public static void root() {
+    that("root".equals(System.getProperty("user.name")), "root");
+  }
+
+  /**
+   * Requires anything else.
+   *
+   * @param what completes the sentence "This test needs ..."
+   */
+  public static void that(boolean present, String what) {
+    if (present) {
+      return;
+    }
+    if (System.getenv().getOrDefault(STRICT, "").isEmpty()) {
+      Assumptions.abort("needs " + what);
+    } else {
+      Assertions.fail("needs " + what + ", and " + STRICT + " forbids skipping");
+    }
+  }
+
+  /** Returns whether a program is on the path. */
+  public static boolean onPath(String program) {
+    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+  }
+}

@@ -1,0 +1,16 @@
+package io.etcdprobe.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks the few integration tests that {@code ./verify} runs: one real run of each main command.
+ * The others run with {@code ./verify --full}.
+ */
+@Tag("smoke")
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface Smoke {}
