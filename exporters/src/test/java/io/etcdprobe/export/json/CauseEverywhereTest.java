@@ -50,9 +50,9 @@ class CauseEverywhereTest {
           Cause.VERSION_DEFECT,
           // The lab's watch is told where the metrics are, so it sees the disks.
           Cause.SLOW_REQUESTS,
-          // Needs members with addresses of their own; PeersTest plays it.
+          // Needs members with addresses of their own; PeersIT plays it.
           Cause.NETWORK_MTU,
-          // StopTruthTest cuts single links and restores members from different snapshots.
+          // StopTruthIT cuts single links and restores members from different snapshots.
           Cause.PEER_LINK_DOWN,
           Cause.DATA_DIVERGED,
           // A notice in every scenario with enough client load.

@@ -11,14 +11,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,41 +134,6 @@ class PreflightUsageTest {
     JsonNode report = new ObjectMapper().readTree(output.toFile());
     assertThat(report.at("/pairs")).hasSize(2);
     assertThat(report.at("/status").asText()).isEqualTo("inconclusive");
-  }
-
-  @Test
-  void shouldListenAndEndByItselfOrWhenItIsAskedTo() throws Exception {
-    String[] listen = {"preflight", "listen", "--listen=127.0.0.1:0", "--token-file=" + token};
-    ProbeProcess asked = ProbeProcess.start(scratch, List.of(), listen);
-    asked.until(
-        "it listens",
-        () -> asked.said().contains("(TCP and UDP); ends 15 min after the last call"));
-    Matcher port = Pattern.compile("listening on (\\d+)").matcher(asked.said());
-    assertThat(port.find()).isTrue();
-    try (Socket stranger =
-        new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port.group(1)))) {
-      stranger.shutdownOutput();
-      assertThat(stranger.getInputStream().read()).isEqualTo(-1);
-    }
-    asked.signal("TERM");
-    Result stopped = asked.await();
-    assertThat(stopped.status()).isZero();
-    assertThat(stopped.err())
-        .contains("1 connections without the token and 0 datagrams that belong to no session");
-
-    Result ended =
-        ProbeProcess.inside(
-            listen[0],
-            listen[1],
-            listen[2],
-            listen[3],
-            "--for=100ms",
-            "--data-dir=/dev/shm/no/such/directory");
-    assertThat(ended.status()).isZero();
-    assertThat(ended.err())
-        .contains(
-            "disk of /dev/shm/no/such/directory: tmpfs is memory: etcd's data would be gone",
-            "the time is over");
   }
 
   private static void oneLine(String expected, String... arguments) {

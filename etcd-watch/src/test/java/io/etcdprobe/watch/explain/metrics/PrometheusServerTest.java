@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import io.etcdprobe.watch.client.http.Keys;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -145,44 +140,6 @@ class PrometheusServerTest {
           .containsEntry("Authorization", "Bearer x");
       ask(server, Map.of(), "up{instance=~\"" + "x".repeat(5_000) + "\"}");
       assertThat(asked).containsEntry("method", "POST");
-    } finally {
-      server.stop(0);
-    }
-  }
-
-  /** OpenShift signs its routes with a CA of its own. */
-  @Test
-  void shouldTrustTheGivenCaAndAskForItOtherwise(@TempDir Path directory) throws Exception {
-    Keys keys = Keys.make(directory, "server", "ip:127.0.0.1");
-    HttpsServer server =
-        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(keys.trusting(keys)));
-    server.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            byte[] body = "{\"data\":{\"result\":[]}}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-          }
-        });
-    server.start();
-    try {
-      String url = "https://127.0.0.1:" + server.getAddress().getPort();
-      PrometheusServer trusting =
-          new PrometheusServer(
-              URI.create(url),
-              Keys.withoutKeys(keys),
-              Map.of(),
-              Duration.ofSeconds(20),
-              Proxy.NO_PROXY);
-      MetricsDump dump = new MetricsDump(Set.of());
-      assertThat(trusting.query("up", 1_000_000_000L, dump).answered()).isTrue();
-      assertThatThrownBy(() -> server(url, Map.of()).query("up", 1_000_000_000L, dump))
-          .hasMessage(
-              url
-                  + ": the server's certificate is not signed by a CA that the probe trusts: give"
-                  + " it the CA's certificate (--cacert)");
     } finally {
       server.stop(0);
     }

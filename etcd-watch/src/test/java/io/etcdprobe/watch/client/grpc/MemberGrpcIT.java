@@ -1,0 +1,406 @@
+package io.etcdprobe.watch.client.grpc;
+
+import static io.etcdprobe.testing.Waits.await;
+import static io.etcdprobe.watch.client.grpc.Asked.answer;
+import static io.etcdprobe.watch.client.grpc.Asked.error;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError.Kind;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Programs;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.Credentials;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real members, and servers that are not etcd, asked without TLS and without a user. */
+@Timeout(180)
+@ParameterizedClass(name = "{0}")
+@MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+class MemberGrpcIT {
+
+  private static final Duration SHORT = Duration.ofMillis(300);
+
+  @TempDir(factory = MemoryDirectory.class)
+  static Path directory;
+
+  private static GrpcThreads threads;
+  private static EtcdMember etcd;
+
+  @Parameter EtcdBuild build;
+
+  @BeforeParameterizedClassInvocation
+  static void startMember(EtcdBuild given) throws Exception {
+    given.require();
+    Path home = Files.createTempDirectory(directory, "member");
+    Asked.silenceLoggers();
+    threads = new GrpcThreads();
+    etcd = EtcdMember.launch(given, home);
+    awaitLeader(etcd);
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stopMember() {
+    if (etcd != null) {
+      etcd.close();
+      threads.close();
+      etcd = null;
+    }
+  }
+
+  private static void awaitLeader(EtcdMember member) throws AccessException {
+    try (MemberGrpc asked = member(member.endpoint(), Duration.ofSeconds(2))) {
+      await("it leads").until(() -> !member.alive() || asked.linearizableRead("a").ok());
+    }
+  }
+
+  private static MemberGrpc member(URI endpoint, Duration timeout) throws AccessException {
+    return new MemberGrpc(endpoint, Credentials.of(Access.PLAIN), timeout, threads);
+  }
+
+  @Test
+  void shouldReadALivingMember() throws Exception {
+    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+      long revision = answer(member.emptyWrite("/etcd-probe/canary"));
+      etcd.put("another", new byte[1]);
+      assertThat(answer(member.linearizableRead("/etcd-probe/canary"))).isEqualTo(revision + 1);
+      assertThat(answer(member.serializableRead("/not/there"))).isEqualTo(revision + 1);
+
+      StatusReading status = answer(member.status());
+      assertThat(status.version()).startsWith("3.");
+      assertThat(status.leaderId()).isEqualTo(status.memberId()).matches("[0-9a-f]{1,16}");
+      assertThat(status.clusterId()).matches("[0-9a-f]{1,16}");
+      assertThat(status.term()).isPositive();
+      assertThat(status.raftIndex()).isGreaterThanOrEqualTo(status.appliedIndex()).isPositive();
+      assertThat(status.dbBytes()).isGreaterThanOrEqualTo(status.dbInUseBytes()).isPositive();
+      assertThat(status.learner()).isFalse();
+      assertThat(status.errors()).isEmpty();
+
+      assertThat(answer(member.alarms())).isEmpty();
+      MemberInfo self = answer(member.members()).getFirst();
+      assertThat(self.id()).isEqualTo(status.memberId());
+      assertThat(self.name()).isEqualTo("m1");
+      assertThat(self.clientUrls()).containsExactly(etcd.endpoint().toString());
+      assertThat(self.peerUrls()).hasSize(1);
+    }
+  }
+
+  @Test
+  void commitsTestWritesWithoutChangingTheStore() throws Exception {
+    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+      etcd.put("exists", new byte[] {'v'});
+      long revision = answer(member.linearizableRead("exists"));
+      long index = answer(member.status()).raftIndex();
+
+      assertThat(answer(member.emptyWrite("missing"))).isEqualTo(revision);
+      assertThat(answer(member.emptyWrite("exists"))).isEqualTo(revision);
+
+      assertThat(answer(member.status()).raftIndex()).isGreaterThanOrEqualTo(index + 2);
+      assertThat(etcd.ctl("get", "missing").strip()).isEmpty();
+      assertThat(etcd.ctl("get", "exists", "--print-value-only").strip()).isEqualTo("v");
+    }
+  }
+
+  @Test
+  void namesTheCorruptAlarm(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdMember corrupt = EtcdMember.launch(build, data);
+        MemberGrpc member = member(corrupt.endpoint(), Asked.PATIENT)) {
+      awaitLeader(corrupt);
+      corrupt.raiseAlarm("CORRUPT");
+
+      assertThat(answer(member.alarms())).containsExactly(new Alarm("0", "CORRUPT"));
+      error(member.emptyWrite("/etcd-probe/canary"), Kind.CORRUPT);
+    }
+  }
+
+  @Test
+  void shouldKeepOneConnectionForAllCalls() throws Exception {
+    try (Relay relay = new Relay(etcd.endpoint());
+        MemberGrpc member = member(relay.endpoint(), Asked.PATIENT)) {
+      for (int i = 0; i < 10; i++) {
+        answer(member.status());
+        answer(member.alarms());
+        answer(member.emptyWrite("/etcd-probe/canary"));
+        answer(member.serializableRead("/etcd-probe/canary"));
+      }
+      assertThat(relay.accepted()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void shouldTellAFullDatabase(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    try (EtcdMember small = EtcdMember.launch(build, data, "--quota-backend-bytes=65536");
+        MemberGrpc member = member(small.endpoint(), Asked.PATIENT)) {
+      awaitLeader(small);
+      assertThatThrownBy(() -> small.put("large", new byte[100_000]))
+          .isInstanceOf(IOException.class);
+      assertThat(error(member.emptyWrite("/etcd-probe/canary"), Kind.NO_SPACE).text())
+          .contains("rejects writes");
+      assertThat(answer(member.alarms()))
+          .containsExactly(new Alarm(answer(member.status()).memberId(), "NOSPACE"));
+      assertThat(answer(member.status()).errors()).isNotEmpty();
+      answer(member.linearizableRead("/etcd-probe/canary"));
+    }
+  }
+
+  @Test
+  void shouldTellThatNobodyListens() throws Exception {
+    try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
+      ReadResult<?> refused = member.status();
+      assertThat(error(refused, Kind.REFUSED).text()).contains("nothing listens there");
+      assertThat(refused.nanos()).isLessThan(Asked.PATIENT.toNanos() / 2);
+    }
+  }
+
+  @Test
+  void shouldTellThatThisMachineHasNoRoute() throws Exception {
+    try (MemberGrpc member = member(URI.create("http://224.0.0.1:2379"), Asked.PATIENT)) {
+      assertThat(error(member.status(), Kind.NO_ROUTE).text()).contains("check its network");
+    }
+  }
+
+  private static URI nobody() throws IOException {
+    return URI.create("http://127.0.0.1:" + FreePorts.one());
+  }
+
+  @Test
+  void shouldTellANameWithoutAddress() throws Exception {
+    try (MemberGrpc member = member(URI.create("http://no-such-host.invalid:1"), Asked.PATIENT)) {
+      error(member.status(), Kind.UNRESOLVABLE);
+      error(member.emptyWrite("a"), Kind.UNRESOLVABLE);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https"})
+  void shouldGiveUpOnAServerThatAcceptsAndNeverAnswers(String scheme) throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        MemberGrpc member =
+            member(URI.create(scheme + "://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
+      for (int i = 0; i < 3; i++) {
+        ReadResult<?> late = member.status();
+        assertThat(error(late, Kind.NO_CONNECTION).text()).contains("no connection within 300 ms");
+        assertThat(late.nanos()).isBetween(SHORT.toNanos() / 2, 10 * SHORT.toNanos());
+      }
+    }
+  }
+
+  @Test
+  void shouldEndTheQuestionOfAThreadThatIsInterrupted() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        MemberGrpc member =
+            member(
+                URI.create("http://127.0.0.1:" + silent.getLocalPort()), Duration.ofMinutes(5))) {
+      CompletableFuture<ReadResult<StatusReading>> outcome = new CompletableFuture<>();
+      CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+      Thread asking =
+          Thread.ofVirtual()
+              .start(
+                  () -> {
+                    outcome.complete(member.status());
+                    interrupted.complete(Thread.currentThread().isInterrupted());
+                  });
+      await("waits for the answer").until(() -> asking.getState() == Thread.State.WAITING);
+      assertThat(outcome).isNotDone();
+      asking.interrupt();
+      assertThat(outcome.get(40, TimeUnit.SECONDS).ok()).isFalse();
+      assertThat(interrupted.get(40, TimeUnit.SECONDS)).as("the thread still knows").isTrue();
+    }
+  }
+
+  @Test
+  void shouldTellAnHttpServerThatIsNotEtcd() throws Exception {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+    server.start();
+    URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    try (MemberGrpc member = member(endpoint, Asked.PATIENT)) {
+      for (int i = 0; i < 5; i++) {
+        error(member.status(), Kind.NOT_ETCD);
+      }
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void shouldTellAMemberThatIsHaltedAndFindItAgain(
+      @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdMember halted = EtcdMember.launch(build, data);
+        MemberGrpc member = member(halted.endpoint(), SHORT)) {
+      awaitLeader(halted);
+      answer(member.status());
+      halted.halt();
+      assertThat(error(member.status(), Kind.TIMEOUT).text()).contains("no answer within");
+      for (int i = 0; i < 5; i++) {
+        // The kernel accepts a new connection, but nobody answers on it.
+        assertThat(member.status().error())
+            .satisfies(error -> assertThat(error.kind()).isIn(Kind.TIMEOUT, Kind.NO_CONNECTION));
+      }
+      halted.resume();
+      assertThat(secondsUntilAnswered(member)).isLessThan(2);
+    }
+  }
+
+  @Test
+  void shouldFindAMemberAgainThatWasKilledAndRestarted(
+      @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdMember killed = EtcdMember.launch(build, data);
+        MemberGrpc member = member(killed.endpoint(), Asked.PATIENT)) {
+      awaitLeader(killed);
+      answer(member.emptyWrite("/etcd-probe/canary"));
+      killed.kill();
+      assertThat(member.status().ok()).isFalse();
+      for (int i = 0; i < 20; i++) {
+        error(member.status(), Kind.REFUSED);
+      }
+      killed.restart();
+      awaitLeader(killed);
+      assertThat(secondsUntilAnswered(member)).isLessThan(2);
+    }
+  }
+
+  private static double secondsUntilAnswered(MemberGrpc member) {
+    long start = System.nanoTime();
+    await("it answers").until(() -> member.status().ok());
+    return (System.nanoTime() - start) / 1e9;
+  }
+
+  @Test
+  void shouldNotHoldUpStatusWhileAPutHangs(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    List<EtcdMember> pair = EtcdMember.launchPair(build, data);
+    try (EtcdMember one = pair.getFirst();
+        EtcdMember two = pair.getLast();
+        MemberGrpc member = member(one.endpoint(), Duration.ofSeconds(1))) {
+      awaitLeader(one);
+      two.halt();
+      CompletableFuture<ReadResult<Long>> put =
+          CompletableFuture.supplyAsync(() -> member.emptyWrite("/etcd-probe/canary"));
+      int answered = 0;
+      while (!put.isDone()) {
+        ReadResult<StatusReading> status = member.status();
+        answer(status);
+        assertThat(status.nanos()).isLessThan(1_000_000_000);
+        answered++;
+      }
+      assertThat(answered).isGreaterThan(10);
+      assertThat(put.join().ok()).isFalse();
+      two.resume();
+      await("it writes again").until(() -> member.emptyWrite("/etcd-probe/canary").ok());
+    }
+  }
+
+  @Test
+  void shouldLeakNeitherThreadsNorDescriptorsWhileNobodyListens() throws Exception {
+    try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
+      for (int i = 0; i < 20; i++) {
+        error(member.status(), Kind.REFUSED);
+      }
+      long descriptors = descriptors();
+      int running = Thread.activeCount();
+      for (int i = 0; i < 500; i++) {
+        error(member.status(), Kind.REFUSED);
+      }
+      await("descriptors are closed").until(() -> descriptors() <= descriptors + 5);
+      await("threads have ended").until(() -> Thread.activeCount() <= running + 2);
+      assertThat(Thread.getAllStackTraces().keySet().stream().map(Thread::getName))
+          .noneMatch(name -> name.startsWith("grpc-"));
+    }
+  }
+
+  private static long descriptors() {
+    try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
+      return open.count();
+    } catch (IOException unreadable) {
+      throw new AssertionError(unreadable);
+    }
+  }
+
+  @Test
+  void shouldNotLoadVertx() throws Exception {
+    try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
+      answer(member.status());
+      Path histogram = Files.createTempFile(directory, "classes", ".txt");
+      Programs.run(
+          new ProcessBuilder(
+              "sh",
+              "-c",
+              "\"$0\" \"$1\" VM.class_hierarchy > \"$2\"",
+              Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+              Long.toString(ProcessHandle.current().pid()),
+              histogram.toString()));
+      assertThat(Files.readString(histogram))
+          .contains("io.etcd.jetcd.api.MaintenanceGrpc")
+          .doesNotContain("io.vertx.");
+    }
+  }
+
+  @Test
+  void shouldEndItsThreads() throws Exception {
+    GrpcThreads own = new GrpcThreads();
+    try (own;
+        MemberGrpc member =
+            new MemberGrpc(etcd.endpoint(), Credentials.of(Access.PLAIN), Asked.PATIENT, own)) {
+      answer(member.status());
+    }
+    assertThat(own.loops().isTerminated()).isTrue();
+    assertThat(own.resolvers().isShutdown()).isTrue();
+  }
+
+  @Test
+  void shouldFailAfterItIsClosed() throws Exception {
+    MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT);
+    answer(member.status());
+    member.close();
+    error(member.status(), Kind.OTHER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "localhost:2379",
+        "ftp://a:1",
+        "http://a/b",
+        "http://u:secret@a:1",
+        "http://a:70000"
+      })
+  void shouldRejectWhatIsNoEndpoint(String endpoint) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> member(URI.create(endpoint), SHORT))
+        .withMessageContaining("is not like https://10.0.0.1:2379")
+        .withMessageNotContaining("secret");
+  }
+}

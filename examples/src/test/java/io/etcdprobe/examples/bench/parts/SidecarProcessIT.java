@@ -1,0 +1,62 @@
+package io.etcdprobe.examples.bench.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.examples.deploy.Tool;
+import io.etcdprobe.examples.process.Cleanup;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.Require;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged sidecar, with the options that its launcher gives the JVM, beside real members. */
+class SidecarProcessIT {
+
+  private static final Duration WATCHED = Duration.ofSeconds(8);
+
+  /**
+   * Descriptors that are open only for a moment: a scrape's connection, the files of one reading of
+   * the machine.
+   */
+  private static final int PASSING = 8;
+
+  @Test
+  @Timeout(value = 90, unit = TimeUnit.SECONDS)
+  void shouldAskEveryMemberOverConnectionsThatItKeeps(@TempDir Path directory) throws Exception {
+    Require.programs("etcd");
+    String program = Tool.distribution().resolve("bin/etcd-probe").toString();
+    try (Cleanup cleanup = new Cleanup("sidecar")) {
+      EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
+      List<String> endpoints = cluster.members().stream().map(EtcdMember::url).toList();
+      Path probed = Files.createDirectory(directory.resolve("probed"));
+      SidecarProcess sidecar = cleanup.own(new SidecarProcess(program, endpoints, probed));
+
+      long open = descriptors(sidecar.pid());
+      long until = System.nanoTime() + WATCHED.toNanos();
+      int looks = 0;
+      int answered = 0;
+      while (System.nanoTime() - until < 0) {
+        looks++;
+        answered += sidecar.answered(3) ? 1 : 0;
+        Thread.sleep(250);
+      }
+      // A busy disk may hold up some reads, but not half of them.
+      assertThat(answered).isGreaterThan(looks / 2);
+      assertThat(descriptors(sidecar.pid())).isLessThanOrEqualTo(open + PASSING);
+    }
+  }
+
+  private static long descriptors(long pid) throws Exception {
+    try (var open = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+      return open.count();
+    }
+  }
+}

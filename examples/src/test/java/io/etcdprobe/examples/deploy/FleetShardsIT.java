@@ -1,0 +1,138 @@
+package io.etcdprobe.examples.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.examples.process.Cleanup;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code fleet.yml} with two etcd-probes, a pair of Prometheus servers and real clusters. */
+@Timeout(180)
+class FleetShardsIT {
+
+  private static final int CLUSTERS = 4;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir Path directory;
+
+  @Test
+  void shouldSpreadClustersOverProbesAndCountEachOnce() throws Exception {
+    Require.programs("etcd");
+    PrometheusRelease release = PrometheusRelease.all().getFirst();
+    try (Cleanup cleanup = new Cleanup("fleet")) {
+      List<String> members = new ArrayList<>();
+      while (members.size() < CLUSTERS || shards(members) < 2) {
+        Path data = Files.createDirectory(directory.resolve("m" + members.size()));
+        EtcdMember member = cleanup.own(EtcdMember.prepare(EtcdBuild.onPath(), data));
+        member.start();
+        members.add(member.url().replace("http://", ""));
+      }
+      String configuration = configuration(members);
+      for (String probe : List.of("etcd-probe-0:9579", "etcd-probe-1:9579")) {
+        String address = "127.0.0.1:" + FreePorts.one();
+        startProbe(cleanup, address);
+        configuration = configuration.replace(probe, address);
+      }
+      List<Set<String>> seen = new ArrayList<>();
+      for (String name : List.of("one", "other")) {
+        PrometheusServer server =
+            cleanup.own(
+                new PrometheusServer(
+                    release, Files.createDirectory(directory.resolve(name)), configuration));
+        server.await(PATIENCE, () -> clusters(server).size() == members.size());
+        seen.add(clusters(server));
+        assertThat(probes(server)).as("both etcd-probes have a part").hasSize(2);
+      }
+
+      assertThat(seen.getFirst()).isEqualTo(seen.getLast());
+    }
+  }
+
+  /** To how many of two etcd-probes Prometheus sends these: hashmod takes the end of the MD5. */
+  private static long shards(List<String> targets) throws NoSuchAlgorithmException {
+    Set<Integer> shards = new TreeSet<>();
+    for (String target : targets) {
+      byte[] sum = MessageDigest.getInstance("MD5").digest(target.getBytes(StandardCharsets.UTF_8));
+      shards.add(sum[sum.length - 1] & 1);
+    }
+    return shards.size();
+  }
+
+  /** The example's text, quicker and with our files. */
+  private String configuration(List<String> members) throws IOException {
+    StringBuilder targets = new StringBuilder();
+    for (int i = 0; i < members.size(); i++) {
+      targets.append("- targets: ['" + members.get(i) + "']\n  labels: {cluster: c" + i + "}\n");
+    }
+    Path clusters = Files.createDirectory(directory.resolve("clusters"));
+    Files.writeString(clusters.resolve("all.yml"), targets);
+    return Files.readString(Rules.DIRECTORY.resolve("fleet.yml"))
+        .replaceAll("(interval|evaluation_interval): 15s", "$1: 1s")
+        .replace("scrape_timeout: 10s", "scrape_timeout: 1s")
+        .replace("clusters/*.yml", clusters.resolve("*.yml").toString())
+        .replace("- recording", "- " + Rules.DIRECTORY.toAbsolutePath().resolve("recording"))
+        .replace("- alerts", "- " + Rules.DIRECTORY.toAbsolutePath().resolve("alerts"));
+  }
+
+  private void startProbe(Cleanup cleanup, String address) throws IOException {
+    Path list =
+        Files.writeString(
+            directory.resolve("clusters.yaml"),
+            "modules:\n  - {name: clients, targets: ['127.0.0.1:*']}\n");
+    Process probe =
+        new ProcessBuilder(
+                Tool.distribution().resolve("bin/etcd-probe").toString(),
+                "sidecar",
+                "--clusters=" + list,
+                "--clusters-interval=5s",
+                "--events=off",
+                "--listen=" + address)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(directory.resolve(address.replace(':', '-')).toFile())
+            .start();
+    cleanup.own(() -> Cleanup.end(probe));
+  }
+
+  /** The clusters with a status, with their recorded labels. */
+  private static Set<String> clusters(PrometheusServer server) {
+    Set<String> found = new TreeSet<>();
+    try {
+      JsonNode answer =
+          server.query("member:etcd_probe_member_reachable:agreed == 1").at("/data/result");
+      answer.forEach(series -> found.add(series.path("metric").toString()));
+      return found;
+    } catch (IOException notYet) {
+      throw new UncheckedIOException(notYet);
+    }
+  }
+
+  /** The etcd-probes that judge clusters for a Prometheus. */
+  private static Set<String> probes(PrometheusServer server) throws IOException {
+    Set<String> found = new TreeSet<>();
+    for (JsonNode target : server.answer("/api/v1/targets").at("/data/activeTargets")) {
+      String url = target.path("scrapeUrl").asText();
+      if (url.contains("/probe?")) {
+        found.add(url.substring(0, url.indexOf("/probe")));
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,392 @@
+package io.etcdprobe.examples.deploy;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Smoke;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher on nodes where the JVM would start in the wrong way or not at all. */
+class LauncherIT {
+
+  private static final int UNKNOWN = 3;
+
+  /** EX_TEMPFAIL of sysexits.h. */
+  private static final int TRY_AGAIN = 75;
+
+  /** An unused user id, so that no other thread of the machine counts for it. */
+  private static final int USER = 61_234;
+
+  /** The offset in an ELF header of the processor type. */
+  private static final int MACHINE = 18;
+
+  private static final int NO_SUCH_MACHINE = 0x7f;
+  private static final int PATIENCE_SECONDS = 60;
+
+  @TempDir static Path copies;
+  private static Path copy;
+
+  @TempDir Path directory;
+  private Path home;
+
+  @BeforeAll
+  static void copyTheDistribution() throws Exception {
+    copy = copies.resolve("copy");
+    copy("-a", Tool.distribution(), copy);
+  }
+
+  /** The files are links to those of the one copy; see {@link #own}. */
+  @BeforeEach
+  void linkTheCopy() throws Exception {
+    home = directory.resolve("a copy");
+    copy("-al", copy, home);
+  }
+
+  private static void copy(String how, Path from, Path to) throws Exception {
+    Tool.Result copied = Tool.run("cp", how, from.toString(), to.toString());
+    assertThat(copied.status()).as(copied.output()).isZero();
+  }
+
+  /** A file of the distribution that the test may change. */
+  private Path own(String name) throws Exception {
+    Path file = home.resolve(name);
+    Path changed = directory.resolve("changed");
+    copy("-a", file, changed);
+    return Files.move(changed, file, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  @Test
+  void shouldNotTakeWhatIsSetForOtherJavaPrograms() throws Exception {
+    Said said =
+        run(
+            Map.of(
+                "JAVA_TOOL_OPTIONS", "-javaagent:/no/agent.jar -XX:+UseG1GC",
+                "JDK_JAVA_OPTIONS", "-XX:+UseG1GC",
+                "_JAVA_OPTIONS", "-Xmx9m",
+                "_JAVA_LAUNCHER_DEBUG", "1"),
+            launcher(),
+            "--version");
+
+    assertThat(said.err).isEmpty();
+    assertThat(said.out).startsWith("etcd-probe ").hasLineCount(1);
+    assertThat(said.status).isZero();
+  }
+
+  @Test
+  void ignoresSighupUntilTheSidecarHandlesIt() throws Exception {
+    Path java = own("runtime/bin/java");
+    String script = "#!/bin/sh\n[ $1 = -fullversion ] || kill -HUP $$\necho survived\nexit\n";
+    Files.writeString(java, script + "#".repeat((int) Files.size(java) - script.length()));
+
+    assertThat(run(Map.of(), launcher(), "sidecar").out).contains("survived");
+  }
+
+  @Test
+  void shouldGiveTheMemoryForManyClustersToAProcessWithModulesAlone() throws Exception {
+    Path java = own("runtime/bin/java");
+    String echo = "#!/bin/sh\necho \"$@\"\nexit\n";
+    Files.writeString(java, echo + "#".repeat((int) Files.size(java) - echo.length()));
+    Path config = Files.writeString(directory.resolve("probe.yaml"), "modules: []\n");
+
+    Said said = run(Map.of(), launcher(), "sidecar", "--config=" + config);
+
+    assertThat(said.out).contains(" -Xmx2g ").doesNotContain("-Xmx20m");
+  }
+
+  @Smoke
+  @Test
+  void shouldStartByALinkToItsFolder() throws Exception {
+    Path link = Files.createSymbolicLink(directory.resolve("tools"), home.resolve("bin"));
+
+    Said said = run(Map.of(), link.resolve("etcd-probe").toString(), "--version");
+
+    assertThat(said.err).isEmpty();
+    assertThat(said.status).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lib/etcd-probe.jar",
+        "lib/files",
+        "runtime/bin/java",
+        "runtime/lib/modules",
+        "runtime/lib/libzip.so",
+        "runtime/lib/server/libjvm.so"
+      })
+  void shouldNameTheFileThatACopyHasLostOrCutShort(String name) throws Exception {
+    Path file = own(name);
+    try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
+      opened.setLength(0);
+    }
+    refused(run(Map.of(), launcher(), "--version"), name, "unpack the distribution again");
+
+    Files.delete(file);
+    refused(run(Map.of(), launcher(), "--version"), name, "unpack the distribution again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--format=nagios", "--format=npd"})
+  void shouldTellAMonitoringSystemOnStandardOutput(String format) throws Exception {
+    Files.delete(home.resolve("lib/files"));
+
+    Said said = run(Map.of(), launcher(), "watch", "--once", format);
+
+    assertThat(said.out).startsWith("UNKNOWN: ").contains("lib/files is missing").hasLineCount(1);
+    assertThat(said.err).isEmpty();
+    assertThat(said.status).isEqualTo(UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"runtime/bin/java", "runtime/lib/server/libjvm.so"})
+  void shouldSayThatTheRuntimeIsForAnotherProcessor(String name) throws Exception {
+    try (RandomAccessFile file = new RandomAccessFile(own(name).toFile(), "rw")) {
+      file.seek(MACHINE);
+      file.write(NO_SUCH_MACHINE);
+    }
+
+    refused(run(Map.of(), launcher(), "--version"), "does not start here: ", name);
+  }
+
+  @Test
+  void shouldNameTheGlibcThatTheRuntimeNeeds() throws Exception {
+    replace("runtime/lib/libjli.so", "GLIBC_2\\.\\d\\d", "GLIBC_2.99");
+
+    refused(run(Map.of(), launcher(), "--version"), "needs glibc 2.99 or later", "container");
+  }
+
+  @Test
+  void shouldSayThatItNeedsGlibcWhereThereIsNoLoaderOfIt() throws Exception {
+    replace("runtime/bin/java", "ld-linux", "ld-other");
+
+    refused(run(Map.of(), launcher(), "--version"), "needs glibc", "another C library");
+  }
+
+  private void replace(String name, String text, String by) throws Exception {
+    Path file = own(name);
+    String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+    String replaced = bytes.replaceAll(text, by);
+    assertThat(replaced).isNotEqualTo(bytes).hasSameSizeAs(bytes);
+    Files.writeString(file, replaced, StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void shouldSayThatTheProcessMayNotTakeTheMemory() throws Exception {
+    for (int kilobytes : new int[] {20_000, 100_000, 1_000_000}) {
+      refused(
+          run(
+              Map.of(),
+              "sh",
+              "-c",
+              "ulimit -v " + kilobytes + "; exec \"$0\" --version",
+              launcher()),
+          "does not start");
+    }
+    try (var files = Files.list(directory)) {
+      assertThat(files).containsExactly(home);
+    }
+  }
+
+  @Test
+  void shouldSayThatTheProcessMayNotHaveTheThreads() throws Exception {
+    Require.root();
+    Require.programs("setpriv", "prlimit");
+    assertThat(directory.toFile().setExecutable(true, false)).isTrue();
+
+    Said said =
+        run(
+            Map.of(),
+            "setpriv",
+            "--reuid=" + USER,
+            "--regid=" + USER,
+            "--clear-groups",
+            "prlimit",
+            "--nproc=9",
+            launcher(),
+            "--version");
+
+    refused(said, "within the limits here");
+  }
+
+  /** The unit starts it again after any status but 3. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5, 12})
+  void shouldLetASupervisorStartAServiceAgainForWhichThereAreNoThreads(int threads)
+      throws Exception {
+    Require.root();
+    Require.programs("setpriv", "prlimit");
+    assertThat(directory.toFile().setExecutable(true, false)).isTrue();
+
+    Said said =
+        run(
+            Map.of(),
+            "setpriv",
+            "--reuid=" + USER,
+            "--regid=" + USER,
+            "--clear-groups",
+            "prlimit",
+            "--nproc=" + threads,
+            launcher(),
+            "sidecar");
+
+    assertThat(said.status).as(said.err).isEqualTo(TRY_AGAIN);
+  }
+
+  /** The shell makes and removes the folder, as this JVM may not know such names either. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mv \"$0\" $odd/copy; $odd/copy/bin/etcd-probe $check --probe-dir=/none",
+        "\"$0\"/bin/etcd-probe $check --probe-dir=/$odd/none",
+        "ETCD_PROBE_PROBE_DIR=/$odd/none \"$0\"/bin/etcd-probe $check",
+        "\"$0\"/bin/etcd-probe $check --config=c.yaml",
+        "cd $odd; \"$0\"/bin/etcd-probe disk --duration=1s --warmup=0s . | grep ."
+      })
+  void shouldTakeNamesThatAreNotAsciiWhereNoLocaleIsSet(String command) throws Exception {
+    String script =
+        """
+        unset LC_ALL LC_CTYPE LANG
+        check='sidecar --check-config --endpoints=http://127.0.0.1:1'
+        odd=$(printf 'M\\303\\274hle')
+        mkdir $odd
+        echo "probe-dir: /$odd/none" >c.yaml
+        (COMMAND)
+        status=$?
+        [ ! -d $odd/copy ] || mv $odd/copy "$0"
+        rmdir $odd
+        exit $status
+        """;
+
+    Said said = run(Map.of(), "sh", "-c", script.replace("COMMAND", command), home.toString());
+
+    assertThat(said.err).isEmpty();
+    assertThat(said.out).isNotEmpty();
+    assertThat(said.status).isZero();
+  }
+
+  @Test
+  void shouldRefuseAPathThatJavaTakesForTwo() throws Exception {
+    home = Files.move(home, directory.resolve("a:copy"));
+
+    refused(run(Map.of(), launcher(), "--version"), "a:copy has a colon");
+  }
+
+  @Test
+  void shouldSayThatTheWorkingDirectoryIsGone() throws Exception {
+    Said said =
+        run(
+            Map.of(),
+            "sh",
+            "-c",
+            "mkdir gone && cd gone && rmdir ../gone && exec \"$0\" --version",
+            launcher());
+
+    // The shell itself may have said something before.
+    assertThat(said.err)
+        .endsWith("etcd-probe: the working directory no longer exists; change to another one\n");
+    assertThat(said.out).isEmpty();
+    assertThat(said.status).isEqualTo(UNKNOWN);
+  }
+
+  @Test
+  void shouldStartInAFolderOfSomebodyElse() throws Exception {
+    Require.root();
+    Require.programs("setpriv");
+    assertThat(directory.toFile().setExecutable(true, false)).isTrue();
+
+    Said said =
+        run(
+            Map.of(),
+            "sh",
+            "-c",
+            "mkdir -p closed/open && chmod 700 closed && cd closed/open && exec setpriv --reuid="
+                + USER
+                + " --regid="
+                + USER
+                + " --clear-groups \"$0\" --version",
+            launcher());
+
+    assertThat(said.err).isEmpty();
+    assertThat(said.status).isZero();
+  }
+
+  @Test
+  void shouldBeTheProcessThatIsSignalled() throws Exception {
+    Path probed = Files.createDirectory(directory.resolve("probed"));
+    Process process =
+        new ProcessBuilder(launcher(), "disk", "--duration=60s", "--warmup=0s", probed.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("said").toFile())
+            .start();
+    try {
+      await("it writes or exits").until(() -> !isEmpty(probed) || !process.isAlive());
+      assertThat(process.isAlive()).as(Files.readString(directory.resolve("said"))).isTrue();
+
+      assertThat(process.children()).isEmpty();
+      process.destroyForcibly();
+
+      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.exitValue()).isEqualTo(128 + 9);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private String launcher() {
+    return home.resolve("bin/etcd-probe").toString();
+  }
+
+  private static boolean isEmpty(Path directory) throws IOException {
+    try (var files = Files.list(directory)) {
+      return files.findAny().isEmpty();
+    }
+  }
+
+  private static void refused(Said said, String... reasons) {
+    assertThat(said.err).startsWith("etcd-probe: ").hasLineCount(1).contains(reasons);
+    assertThat(said.out).isEmpty();
+    assertThat(said.status).isEqualTo(UNKNOWN);
+  }
+
+  private record Said(int status, String out, String err) {}
+
+  private Said run(Map<String, String> environment, String... command) throws Exception {
+    Path scratch = Files.createTempDirectory("launcher");
+    Path out = scratch.resolve("out");
+    Path err = scratch.resolve("err");
+    try {
+      ProcessBuilder builder =
+          new ProcessBuilder(List.of(command))
+              .directory(directory.toFile())
+              .redirectOutput(out.toFile())
+              .redirectError(err.toFile());
+      builder.environment().putAll(environment);
+      Process process = builder.start();
+      try {
+        assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      } finally {
+        process.destroyForcibly();
+      }
+      return new Said(process.exitValue(), Files.readString(out), Files.readString(err));
+    } finally {
+      Files.deleteIfExists(out);
+      Files.deleteIfExists(err);
+      Files.delete(scratch);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.etcdprobe.examples.deploy;
+
+import static io.etcdprobe.testing.Waits.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The packaged sidecar with its own heap, and strangers who take all that a stranger can take. */
+class SlowClientsIT {
+
+  /** As many as the listener has at a time. */
+  private static final int CONNECTIONS = 128;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+  private final int port = FreePorts.one();
+  private final List<Socket> strangers = new ArrayList<>();
+
+  @Test
+  void shouldJudgeAndAnswerWhileStrangersLeaveTheirRequestsUnfinished(@TempDir Path directory)
+      throws Exception {
+    Require.programs("openssl");
+    Path certificate = directory.resolve("tls.crt");
+    Certificates.make("localhost", directory.resolve("tls.key"), certificate);
+    SSLContext tls = trusting(certificate);
+    Process sidecar = start(directory);
+    try (HttpClient known = HttpClient.newBuilder().sslContext(tls).build()) {
+      whileAlive(sidecar, "its first judgement").until(() -> judgedAfter(known, Instant.EPOCH));
+
+      takeAllConnections(tls);
+
+      Instant taken = Instant.now();
+      whileAlive(sidecar, "a judgement for a known client").until(() -> judgedAfter(known, taken));
+      takeAllConnections(tls);
+      try (HttpClient late = HttpClient.newBuilder().sslContext(tls).build()) {
+        Instant again = Instant.now();
+        whileAlive(sidecar, "a judgement for a new client").until(() -> judgedAfter(late, again));
+      }
+    } finally {
+      for (Socket stranger : strangers) {
+        stranger.close();
+      }
+      sidecar.destroy();
+      sidecar.waitFor();
+    }
+  }
+
+  private Process start(Path directory) throws IOException {
+    Path web =
+        Files.writeString(
+            directory.resolve("web.yaml"),
+            "tls_server_config: {cert_file: tls.crt, key_file: tls.key}\n");
+    return new ProcessBuilder(
+            Tool.distribution().resolve("bin/etcd-probe").toString(),
+            "sidecar",
+            "--listen=127.0.0.1:" + port,
+            "--web-config=" + web,
+            "--endpoints=http://127.0.0.1:1",
+            "--probe-dir=" + Files.createDirectory(directory.resolve("probed")))
+        .redirectErrorStream(true)
+        .redirectOutput(directory.resolve("log").toFile())
+        .start();
+  }
+
+  /** Half of them in the middle of a TLS handshake, half in the middle of long headers. */
+  private void takeAllConnections(SSLContext tls) throws IOException {
+    SSLEngine engine = tls.createSSLEngine();
+    engine.setUseClientMode(true);
+    ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+    engine.wrap(ByteBuffer.allocate(0), hello);
+    for (int i = 0; i < CONNECTIONS; i++) {
+      try {
+        Socket stranger = new Socket(InetAddress.getLoopbackAddress(), port);
+        strangers.add(stranger);
+        if (i % 2 == 0) {
+          stranger.getOutputStream().write(hello.array(), 0, hello.position());
+        } else {
+          SSLSocket greeted =
+              (SSLSocket) tls.getSocketFactory().createSocket(stranger, "localhost", port, true);
+          greeted.setSoTimeout((int) PATIENCE.toMillis());
+          greeted
+              .getOutputStream()
+              .write(
+                  ("GET / HTTP/1.1\r\nX-Long: " + "a".repeat(15_000))
+                      .getBytes(StandardCharsets.US_ASCII));
+        }
+      } catch (IOException refused) {
+        // So the listener has as many as it takes.
+      }
+    }
+  }
+
+  private boolean judgedAfter(HttpClient client, Instant time)
+      throws IOException, InterruptedException {
+    HttpResponse<String> status =
+        client.send(
+            HttpRequest.newBuilder(URI.create("https://localhost:" + port + "/api/v1/status"))
+                .timeout(PATIENCE)
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    return status.statusCode() == 200
+        && Instant.parse(new ObjectMapper().readTree(status.body()).path("time").asText())
+            .isAfter(time);
+  }
+
+  private static SSLContext trusting(Path certificate) throws Exception {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    try (InputStream in = Files.newInputStream(certificate)) {
+      store.setCertificateEntry(
+          "sidecar", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(store);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static ConditionFactory whileAlive(Process sidecar, String what) {
+    return await(what)
+        .atMost(PATIENCE)
+        .failFast("the sidecar exited", () -> !sidecar.isAlive())
+        .ignoreExceptionsInstanceOf(IOException.class);
+  }
+}

@@ -1,0 +1,222 @@
+package io.etcdprobe.examples.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.examples.deploy.Certificates;
+import io.etcdprobe.examples.deploy.PrometheusRelease;
+import io.etcdprobe.examples.deploy.PrometheusServer;
+import io.etcdprobe.examples.deploy.Tool;
+import io.etcdprobe.examples.lab.cluster.Group;
+import io.etcdprobe.examples.lab.cluster.Layout;
+import io.etcdprobe.examples.lab.cluster.LoopDisk;
+import io.etcdprobe.examples.lab.cluster.Member;
+import io.etcdprobe.examples.lab.cluster.Scratch;
+import io.etcdprobe.examples.process.Cleanup;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The whole chain: a real member with its own disk, the distribution's sidecar beside it, and a
+ * real Prometheus. Prometheus scrapes the sidecar with TLS and a password, and judges by the rules
+ * that we ship, only without their waiting times.
+ */
+class SidecarAlertIT {
+
+  private static final int DISK_MIB = 300;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** A single member has no leadership to lose, so this is all that a long stall costs it. */
+  private static final String ALERT = "EtcdProbeDiskStallDelaysHeartbeats";
+
+  private static final String LONG_STALL =
+      "instance:etcd_probe_disk_stalls:increase15m{beyond='leadership_at_risk', origin='disk'} > 0";
+
+  /** The bcrypt hash of "scrape-me". */
+  private static final String PASSWORD_HASH =
+      "$2y$05$abcdefghijklmnopqrstuuuThTKwrGjGDwr9keMpUmIYOfXrvmflO";
+
+  @Test
+  @Timeout(value = 120, unit = TimeUnit.SECONDS)
+  void shouldAlertWhenTheDiskUnderAMemberBecomesSlow(@TempDir Path directory) throws Exception {
+    Require.root();
+    Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
+    Optional<String> missing = Lab.missing();
+    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    Require.programs("etcd", "openssl");
+    Path program = Tool.distribution().resolve("bin/etcd-probe");
+    try (Cleanup cleanup = new Cleanup("alert")) {
+      Scratch scratch = cleanup.own(new Scratch(Files.createDirectory(directory.resolve("lab"))));
+      LoopDisk disk =
+          cleanup.own(new LoopDisk(scratch.directory(), "m1", LoopDisk.FileSystem.EXT4, DISK_MIB));
+      Group group = cleanup.own(new Group(scratch.name(), "m1"));
+
+      Member member = startMember(cleanup, scratch, disk, group);
+      int port = FreePorts.one();
+      startSidecar(cleanup, program, directory, member, port);
+      List<PrometheusServer> servers = new ArrayList<>();
+      for (PrometheusRelease release : PrometheusRelease.all()) {
+        servers.add(cleanup.own(scraping(release, directory, port)));
+      }
+      for (PrometheusServer prometheus : servers) {
+        await(
+            prometheus,
+            directory,
+            () -> value(prometheus, "sum_over_time(etcd_probe_disk_samples_total[1m]) > 3"));
+        assertThat(value(prometheus, LONG_STALL)).as("before the fault").isFalse();
+      }
+
+      group.limitWrites(disk.device(), 1);
+      try {
+        for (PrometheusServer prometheus : servers) {
+          await(
+              prometheus,
+              directory,
+              () -> value(prometheus, LONG_STALL) && firing(prometheus).containsKey(ALERT));
+        }
+      } finally {
+        group.limitWrites(disk.device(), 0);
+      }
+
+      for (PrometheusServer prometheus : servers) {
+        assertThat(firing(prometheus)).doesNotContainKey("EtcdProbeDiskStallLosesLeadership");
+        JsonNode alert = firing(prometheus).get(ALERT);
+        assertThat(alert).isNotNull();
+        assertThat(alert.path("annotations").path("summary").asText())
+            .contains("127.0.0.1:" + port);
+        assertThat(alert.path("annotations").path("description").asText())
+            .contains("took longer than two heartbeat intervals")
+            .doesNotContain("unknown");
+      }
+    }
+  }
+
+  /**
+   * Waits for a condition. A failure shows the stalls, the scrape's state and the sidecar's log.
+   */
+  private static void await(PrometheusServer prometheus, Path directory, BooleanSupplier holds)
+      throws IOException, InterruptedException {
+    try {
+      prometheus.await(PATIENCE, holds);
+    } catch (IOException late) {
+      throw new AssertionError(
+          "%s%n%s%n%s"
+              .formatted(
+                  prometheus.query("etcd_probe_disk_stalls_total > 0"),
+                  prometheus.answer("/api/v1/targets").findValuesAsText("lastError"),
+                  Files.readString(directory.resolve("sidecar.log"))),
+          late);
+    }
+  }
+
+  private static Member startMember(Cleanup cleanup, Scratch scratch, LoopDisk disk, Group group)
+      throws IOException {
+    int peer = FreePorts.one();
+    Member member =
+        cleanup.own(
+            new Member(
+                "m1",
+                Path.of("etcd"),
+                scratch.directory(),
+                disk,
+                group,
+                Layout.PLAIN.addresses(
+                    1,
+                    new Layout.Ports(
+                        FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, peer)),
+                List.of()));
+    member.start("m1=" + member.addresses().advertisePeer(), "new");
+    return member;
+  }
+
+  /** Starts a sidecar on the member's disk and in its control groups, where a real one would be. */
+  private static void startSidecar(
+      Cleanup cleanup, Path program, Path directory, Member member, int port) throws Exception {
+    Certificates.make("etcd-probe", directory.resolve("tls.key"), directory.resolve("tls.crt"));
+    Path web = directory.resolve("web.yml");
+    Files.writeString(
+        web,
+        """
+        tls_server_config: {cert_file: tls.crt, key_file: tls.key}
+        basic_auth_users: {prometheus: "%s"}
+        """
+            .formatted(PASSWORD_HASH));
+    Path probed = Files.createDirectory(member.disk().mount().resolve("etcd-probe"));
+    Process process =
+        member
+            .group()
+            .start(
+                List.of(
+                    program.toString(),
+                    "sidecar",
+                    "--endpoints=" + member.addresses().endpoint(),
+                    "--probe-dir=" + probed,
+                    "--listen=127.0.0.1:" + port,
+                    "--web-config=" + web),
+                new ProcessBuilder()
+                    .redirectErrorStream(true)
+                    .redirectOutput(directory.resolve("sidecar.log").toFile()));
+    cleanup.own(() -> Cleanup.end(process));
+  }
+
+  /** Scrapes and judges once a second, by the rules that we ship without their "for". */
+  private static PrometheusServer scraping(PrometheusRelease release, Path directory, int port)
+      throws Exception {
+    Path own = Files.createDirectory(directory.resolve(release.version()));
+    for (String rules : List.of("recording.rules.yml", "alerts.rules.yml")) {
+      String text = Files.readString(Path.of("prometheus", rules));
+      Files.writeString(own.resolve(rules), text.replaceAll("(?m)^( +for:).*$", "$1 0s"));
+    }
+    String configuration =
+        """
+        global: {scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s}
+        rule_files: [recording.rules.yml, alerts.rules.yml]
+        scrape_configs:
+          - job_name: control-plane-probe
+            scheme: https
+            tls_config: {ca_file: ../tls.crt, server_name: etcd-probe}
+            basic_auth: {username: prometheus, password: scrape-me}
+            static_configs: [{targets: ["127.0.0.1:%d"]}]
+        """
+            .formatted(port);
+    return new PrometheusServer(release, own, configuration);
+  }
+
+  private static boolean value(PrometheusServer prometheus, String expression) {
+    try {
+      return !prometheus.query(expression).path("data").path("result").isEmpty();
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  /** The alerts that fire, by name. */
+  private static Map<String, JsonNode> firing(PrometheusServer prometheus) {
+    Map<String, JsonNode> firing = new TreeMap<>();
+    try {
+      for (JsonNode alert : prometheus.answer("/api/v1/alerts").path("data").path("alerts")) {
+        if (alert.path("state").asText().equals("firing")) {
+          firing.put(alert.path("labels").path("alertname").asText(), alert);
+        }
+      }
+    } catch (IOException notYet) {
+      return firing;
+    }
+    return firing;
+  }
+}

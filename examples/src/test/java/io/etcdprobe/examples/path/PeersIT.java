@@ -1,0 +1,437 @@
+package io.etcdprobe.examples.path;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.examples.deploy.Tool;
+import io.etcdprobe.examples.path.PeerPlay.Role;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plays faults on the paths between real members in network namespaces, and looks whether the
+ * sidecar beside the leader names each one and blames nothing else.
+ */
+class PeersIT {
+
+  /** Plays at a time. */
+  private static final int AT_A_TIME = 2;
+
+  /**
+   * When this variable is set, all scenarios run on all builds, this many times, and any other
+   * finding fails the test too. That needs an idle machine.
+   */
+  private static final String ALL = "ETCD_PROBE_ALL_PATHS";
+
+  private static final List<String> FEW =
+      List.of("large packets to one follower vanish", "one follower is cut off from the leader");
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** How long the sidecar sees all members before the fault. */
+  private static final Duration BEFORE = Duration.ofSeconds(12);
+
+  private static final Pattern REACHABLE = Pattern.compile("\"reachable\": ?true");
+
+  private static final List<String> HOSTS = List.of("a", "b", "c");
+
+  /**
+   * Puts 8 KB some six times a second at the address, by the gateway for HTTP. It starts no program
+   * for each, which would take a third of a processor. Both words are valid in Base64.
+   */
+  private static final String LOAD =
+      """
+      printf -v value '%*s' 10924 ''
+      value=${value// /e}
+      for ((i = 0; ; i = (i + 1) % 100)); do
+        body='{"key":"k'$((i + 100))'","value":"'$value'"}'
+        {
+          printf 'POST /v3/kv/put HTTP/1.0\\r\\nContent-Length: %s\\r\\n\\r\\n%s' ${#body} "$body" >&3
+          while read -r -t 2 -u 3; do :; done
+        } 3<>"/dev/tcp/$1/2379"
+        sleep 0.15
+      done
+      """;
+
+  @TempDir private static Path scratch;
+  private static String program;
+
+  private record Took(String name, double seconds, List<String> complaints) {}
+
+  @BeforeAll
+  static void prepare() throws Exception {
+    Require.root();
+    Require.programs("ip", "nft", "tc", "etcdctl", "strace", "bash");
+    program = Tool.distribution().resolve("bin/etcd-probe").toString();
+    Files.writeString(scratch.resolve("load"), LOAD);
+    Files.writeString(scratch.resolve("large"), "y".repeat(1_000_000));
+  }
+
+  @Test
+  void shouldNameEachFaultOfAPathBetweenMembers() throws Exception {
+    String rounds = System.getenv(ALL);
+    Map<String, List<String>> wrong = new ConcurrentHashMap<>();
+    Map<String, List<Double>> seconds = new ConcurrentHashMap<>();
+    List<Future<?>> running = new ArrayList<>();
+    int played = 0;
+    try (ExecutorService stage = Executors.newFixedThreadPool(AT_A_TIME)) {
+      for (int round = 0; round < (rounds == null ? 1 : Integer.parseInt(rounds)); round++) {
+        for (EtcdBuild build : builds(rounds != null)) {
+          for (PeerPlay play : PeerPlay.all()) {
+            if (rounds == null && !FEW.contains(play.name)) {
+              continue;
+            }
+            played++;
+            String title =
+                build + ": " + play.name + (rounds != null ? " (" + (round + 1) + ")" : "");
+            running.add(
+                stage.submit(
+                    () -> {
+                      Took took = play(build, play);
+                      if (!took.complaints.isEmpty()) {
+                        wrong.put(title, took.complaints);
+                      }
+                      seconds
+                          .computeIfAbsent(
+                              build + ": " + play.name,
+                              absent -> new java.util.concurrent.CopyOnWriteArrayList<>())
+                          .add(took.seconds);
+                      return null;
+                    }));
+          }
+        }
+      }
+      for (Future<?> one : running) {
+        one.get();
+      }
+    }
+    new TreeMap<>(seconds)
+        .forEach((name, times) -> System.out.println(name + ": found after " + times + " s"));
+
+    assertThat(played).isGreaterThanOrEqualTo(FEW.size());
+    assertThat(wrong).isEmpty();
+  }
+
+  /** The newest build that there is, or all. */
+  private static List<EtcdBuild> builds(boolean all) {
+    List<EtcdBuild> builds = EtcdBuild.all().stream().filter(EtcdBuild::exists).toList();
+    return all ? builds : builds.subList(builds.size() - 1, builds.size());
+  }
+
+  private static Took play(EtcdBuild build, PeerPlay play) throws Exception {
+    // Memory: what the machine's disk does is not what is played here.
+    Path data = Files.createTempDirectory(Path.of("/dev/shm"), "etcd-probe-peers");
+    Path folder = Files.createTempDirectory(scratch, "play");
+    try (Namespaces net = new Namespaces("a", "b", "c")) {
+      Map<String, Process> members = new TreeMap<>();
+      for (String host : HOSTS) {
+        members.put(host, member(net, build, host, data, folder, "new"));
+      }
+      Map<Role, String> roles = roles(net);
+      for (String line : play.before) {
+        net.in("r", filled(line.replace("toONE", "to" + roles.get(Role.ONE)), roles));
+      }
+      net.start(
+          roles.get(Role.LEADER),
+          folder.resolve("load"),
+          List.of("bash", scratch.resolve("load").toString(), address(roles.get(Role.LEADER))));
+      if (play.replaces) {
+        net.in(
+            roles.get(Role.LEADER),
+            "etcdctl --endpoints="
+                + client(roles.get(Role.LEADER))
+                + " check perf --load=m >/dev/null 2>&1; for i in $(seq 150); do etcdctl"
+                + " --endpoints="
+                + client(roles.get(Role.LEADER))
+                + " put large$i < "
+                + scratch.resolve("large")
+                + " >/dev/null; done");
+      }
+      Path events = folder.resolve("events");
+      Process sidecar =
+          net.start(
+              roles.get(Role.LEADER),
+              folder.resolve("sidecar"),
+              List.of(
+                  program,
+                  "sidecar",
+                  "--endpoints=" + client(roles.get(Role.LEADER)),
+                  "--listen=" + address(roles.get(Role.LEADER)) + ":9579",
+                  "--events=" + events));
+      awaitMembers(net, roles.get(Role.LEADER), folder);
+      long due = System.nanoTime() + BEFORE.toNanos();
+      List<String> complaints = unseen(net, roles);
+      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+      Instant began = Instant.now();
+      for (String rule : play.rules) {
+        net.in("r", "nft 'add rule inet paths through " + filled(rule, roles) + "'");
+      }
+      if (play.slowsDisk) {
+        net.start(
+            roles.get(Role.ONE),
+            folder.resolve("strace"),
+            List.of(
+                "strace",
+                "-f",
+                "-qq",
+                "-e",
+                "trace=fdatasync",
+                "-e",
+                "inject=fdatasync:delay_exit=300000",
+                "-o",
+                "/dev/null",
+                "-p",
+                Long.toString(etcd(members.get(roles.get(Role.ONE))))));
+      }
+      if (play.replaces) {
+        replace(net, build, roles, members, data, folder);
+      }
+      Thread.sleep(play.lasts);
+      if (!sidecar.isAlive()) {
+        throw new IOException("the sidecar ended: " + Files.readString(folder.resolve("sidecar")));
+      }
+      Took took = judged(play, roles, began, events, folder, complaints);
+      if (!took.complaints.isEmpty()) {
+        took.complaints.add("at the end it says: " + verdict(net, roles.get(Role.LEADER)));
+      }
+      return took;
+    } finally {
+      Tool.run("rm", "-rf", data.toString());
+    }
+  }
+
+  /** Waits until all members answer the sidecar. Its start takes some seconds on a slow machine. */
+  private static void awaitMembers(Namespaces net, String leader, Path folder) throws Exception {
+    String get =
+        "bash -c '{ printf \"GET /api/v1/status HTTP/1.0\\r\\n\\r\\n\" >&3; cat <&3; }"
+            + " 3<>/dev/tcp/%s/9579' || :".formatted(address(leader));
+    await("the sidecar sees all members")
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(
+            () ->
+                assertThat(REACHABLE.matcher(net.in(leader, get)).results().count())
+                    .as(Files.readString(folder.resolve("sidecar")))
+                    .isGreaterThanOrEqualTo(HOSTS.size()));
+  }
+
+  /** What a watch on the leader's host does not show of the paths to the others. */
+  private static List<String> unseen(Namespaces net, Map<Role, String> roles) throws Exception {
+    String leader = roles.get(Role.LEADER);
+    String said =
+        net.in(
+            leader,
+            program
+                + " watch --once --for=20s --format=json --endpoints="
+                + client(leader)
+                + " || :");
+    List<String> complaints = new ArrayList<>();
+    if (!said.startsWith("{")) {
+      complaints.add("the watch gave no report: " + said);
+      return complaints;
+    }
+    JsonNode paths = new ObjectMapper().readTree(said).at("/peers/paths");
+    if (paths.size() != HOSTS.size() - 1) {
+      complaints.add("the watch shows other paths than expected: " + said);
+    }
+    for (JsonNode path : paths) {
+      if (path.at("/round_trip_ns").asLong() <= 0 || path.at("/sent_segments").asLong() <= 0) {
+        complaints.add("the watch does not know the path: " + path);
+      }
+    }
+    return complaints;
+  }
+
+  private static String verdict(Namespaces net, String leader) throws Exception {
+    return net.in(
+        leader,
+        program
+            + " watch --once --format=json --sidecar=http://"
+            + address(leader)
+            + ":9579 2>&1 || :");
+  }
+
+  private static long etcd(Process member) {
+    return member.descendants().findFirst().map(ProcessHandle::pid).orElse(member.pid());
+  }
+
+  private static String client(String host) {
+    return "http://" + address(host) + ":2379";
+  }
+
+  private static String address(String host) {
+    return "10.99." + (HOSTS.indexOf(host) + 1) + ".2";
+  }
+
+  private static Process member(
+      Namespaces net, EtcdBuild build, String host, Path data, Path folder, String state)
+      throws IOException {
+    List<String> cluster = new ArrayList<>();
+    for (String each : HOSTS) {
+      cluster.add("m" + each + "=http://" + address(each) + ":2380");
+    }
+    String peer = "http://" + address(host) + ":2380";
+    List<String> command =
+        EtcdMember.command(
+            build,
+            "m" + host,
+            data.resolve(host + state),
+            client(host),
+            peer,
+            String.join(",", cluster));
+    command.addAll(
+        List.of(
+            "--listen-client-urls=http://0.0.0.0:2379",
+            "--listen-peer-urls=http://0.0.0.0:2380",
+            "--initial-cluster-state=" + state,
+            // A member that is behind by more than 5,000 entries and this gets a snapshot.
+            "--snapshot-count=1000"));
+    return net.start(host, folder.resolve("etcd-" + host + "-" + state), command);
+  }
+
+  /** Waits until all members serve and one of them leads. */
+  private static Map<Role, String> roles(Namespaces net) {
+    String leader =
+        await("a leader")
+            .pollInterval(Duration.ofMillis(200))
+            .ignoreExceptionsInstanceOf(IOException.class)
+            .until(() -> leader(net), Optional::isPresent)
+            .orElseThrow();
+    List<String> others = new ArrayList<>(HOSTS);
+    others.remove(leader);
+    return Map.of(Role.LEADER, leader, Role.ONE, others.get(0), Role.TWO, others.get(1));
+  }
+
+  private static Optional<String> leader(Namespaces net) throws Exception {
+    String endpoints = String.join(",", HOSTS.stream().map(PeersIT::client).toList());
+    String status = net.in("a", "etcdctl --endpoints=" + endpoints + " endpoint status 2>&1");
+    return status
+        .lines()
+        .map(line -> line.split(", ", -1))
+        .filter(fields -> fields.length > 5 && fields[4].equals("true"))
+        .flatMap(fields -> HOSTS.stream().filter(host -> client(host).equals(fields[0])))
+        .findFirst();
+  }
+
+  private static void replace(
+      Namespaces net,
+      EtcdBuild build,
+      Map<Role, String> roles,
+      Map<String, Process> members,
+      Path data,
+      Path folder)
+      throws Exception {
+    String one = roles.get(Role.ONE);
+    String ctl = "etcdctl --endpoints=" + client(roles.get(Role.LEADER)) + " member ";
+    Process old = members.get(one);
+    old.descendants().forEach(ProcessHandle::destroyForcibly);
+    old.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+    String id =
+        net.in(roles.get(Role.LEADER), ctl + "list")
+            .lines()
+            .filter(line -> line.contains(", m" + one + ","))
+            .map(line -> line.split(",", 2)[0])
+            .findFirst()
+            .orElseThrow();
+    net.in(roles.get(Role.LEADER), ctl + "remove " + id);
+    net.in(
+        roles.get(Role.LEADER),
+        ctl + "add m" + one + " --peer-urls=http://" + address(one) + ":2380");
+    members.put(one, member(net, build, one, data, folder, "existing"));
+  }
+
+  private static String filled(String text, Map<Role, String> roles) {
+    String filled = text;
+    for (Map.Entry<Role, String> role : roles.entrySet()) {
+      filled = filled.replace(role.getKey().name(), address(role.getValue()));
+    }
+    return filled;
+  }
+
+  private static String named(String text, Map<Role, String> roles) {
+    String named = text;
+    for (Map.Entry<Role, String> role : roles.entrySet()) {
+      named = named.replace(role.getKey().name(), "m" + role.getValue());
+    }
+    return named;
+  }
+
+  private static Took judged(
+      PeerPlay play,
+      Map<Role, String> roles,
+      Instant began,
+      Path events,
+      Path folder,
+      List<String> earlier)
+      throws IOException {
+    List<String> complaints = new ArrayList<>(earlier);
+    double seconds = Double.NaN;
+    String lines = Files.exists(events) ? Files.readString(events, StandardCharsets.UTF_8) : "";
+    ObjectMapper mapper = new ObjectMapper();
+    for (String line : lines.lines().toList()) {
+      JsonNode event = mapper.readTree(line);
+      boolean notice = event.at("/severity").asText().equals("info");
+      if (event.at("/event").asText().equals("ended")) {
+        continue;
+      }
+      String member = event.at("/member").asText();
+      String cause = event.at("/cause").asText();
+      Instant time = Instant.parse(event.at("/time").asText());
+      double after = Duration.between(began, time).toMillis() / 1e3;
+      boolean expected =
+          member.equals(blamed(play.blamed, roles))
+              && play.causes.contains(cause)
+              && event.at("/text").asText().contains(named(play.text, roles));
+      boolean allowed =
+          play.may.stream()
+              .anyMatch(
+                  may -> may.cause().equals(cause) && member.equals(blamed(may.role(), roles)));
+      if (expected && after >= 0) {
+        seconds = Double.isNaN(seconds) ? after : seconds;
+      } else if (System.getenv(ALL) != null && !notice && (after < 0 || !allowed)) {
+        complaints.add("blamed after " + after + " s: " + line);
+      }
+    }
+    boolean found = seconds <= play.within.toMillis() / 1e3;
+    if (!play.causes.isEmpty() && !found) {
+      complaints.add(
+          "found after "
+              + seconds
+              + " s, not within "
+              + play.within.toSeconds()
+              + " s: "
+              + play.causes
+              + " of "
+              + blamed(play.blamed, roles)
+              + "; the sidecar said: "
+              + Files.readString(folder.resolve("sidecar")));
+    }
+    return new Took(play.name, seconds, complaints);
+  }
+
+  private static String blamed(Role role, Map<Role, String> roles) {
+    return role == Role.CLUSTER ? "cluster" : "m" + roles.get(role);
+  }
+}

@@ -1,0 +1,342 @@
+package io.etcdprobe.fsync.host.usage;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.fsync.host.HostStateReader;
+import io.etcdprobe.fsync.real.LoopVolume;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Real jobs, each beside a small steady writer on a volume of its own. All are played at the same
+ * time, so each has the others as innocent neighbours. A finding begins four seconds after the
+ * jobs.
+ */
+class RealCulpritsIT {
+
+  private static final int CALM_SECONDS = 9;
+  private static final int BEFORE_SECONDS = 4;
+  private static final int AFTER_SECONDS = 4;
+  private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
+
+  /**
+   * The begin of each job. A pause starts no process, and fails when the test has ended. "blocks
+   * NAME SIZE" has dd under that name write five blocks a second: it pads each line to a block.
+   */
+  private static final String PRELUDE =
+      """
+      pause() { read -t $1; [ $? -gt 128 ]; }
+      ticks() { while echo && pause 0.2; do :; done; }
+      named() { mkdir -p $OTHER/$$; ln -s $(type -P $1) $OTHER/$$/$2; echo $OTHER/$$/$2; }
+      blocks() { ticks | $(named dd $1) of=$V/$1.data bs=$2 conv=sync oflag=dsync; }
+      """;
+
+  /** What runs in the calm time, and what begins after it. */
+  private enum Play {
+    NIGHTLY_BACKUP(Cause.DISK_SLOW, "", "blocks nightly-backup 512K"),
+    IMAGE_PULL(
+        Cause.DISK_SLOW,
+        "",
+        "x=$(printf %20000s); while pause 0.3; do for i in {1..40}; do"
+            + " echo \"$x\" > $V/$((n++)); done; sync -f $V; done"),
+    LOG_SHIPPER(
+        Cause.DISK_STALL,
+        "",
+        "{ echo; pause 3; sync -f $V; pause 30; }"
+            + " | $(named dd log-shipper) of=$V/log bs=16M conv=sync"),
+    SHORT_JOB(
+        Cause.DISK_STALL, "", "while head -c 12M /dev/zero > $V/s; sync $V/s; pause 2; do :; done"),
+    INNOCENT(Cause.DISK_SLOW, "", "V=$OTHER blocks innocent 512K"),
+    NEWCOMER(Cause.DISK_SLOW, "blocks all-day 384K", "blocks newcomer 768K"),
+    DELETION(Cause.DISK_STALL, "fallocate -l 500M $V/large", "rm $V/large"),
+    TRIM(Cause.DISK_STALL, "", "fstrim $V"),
+
+    BURNER(Cause.CPU_STARVED, "", "while ((SECONDS < 9)); do :; done"),
+    // tail keeps what may be the last line.
+    FEEDER(Cause.CPU_STARVED, "", "while head -c 8M /dev/zero; pause 0.5; do :; done | tail -n 1");
+
+    private final Cause cause;
+    private final String calm;
+    private final String script;
+
+    Play(Cause cause, String calm, String script) {
+      this.cause = cause;
+      this.calm = calm;
+      this.script = script;
+    }
+
+    String job() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  private static final Set<Play> UNITS =
+      Set.of(Play.NIGHTLY_BACKUP, Play.IMAGE_PULL, Play.SHORT_JOB);
+
+  @TempDir static Path directory;
+
+  @TempDir(factory = MemoryDirectory.class)
+  static Path images;
+
+  private static final Map<Play, Finding> FOUND = new ConcurrentHashMap<>();
+
+  @BeforeAll
+  @Timeout(120)
+  static void playAll() throws Exception {
+    Map<Play, LoopVolume> volumes = new EnumMap<>(Play.class);
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Callable<Finding>> plays = new ArrayList<>();
+      for (Play play : Play.values()) {
+        Path folder = Files.createDirectory(images.resolve(play.job()));
+        LoopVolume volume = LoopVolume.create(folder, 1L << 30, "noinit_itable");
+        Require.that(volume != null, "root, loop devices and mkfs.ext4");
+        volumes.put(play, volume);
+        Path path = Objects.requireNonNull(volume).path();
+        // The kernel names a process as the link by which it was started.
+        Files.createSymbolicLink(directory.resolve(play.job()), Path.of("/bin/bash"));
+        plays.add(() -> play(play, path));
+      }
+      Iterator<Future<Finding>> results = threads.invokeAll(plays).iterator();
+      for (Play play : Play.values()) {
+        FOUND.put(play, results.next().get());
+      }
+    } finally {
+      for (LoopVolume volume : volumes.values()) {
+        volume.close();
+      }
+      // JUnit warns of each link that it deletes.
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+          Files.delete(link);
+        }
+      }
+    }
+  }
+
+  private static Process job(String program, Path volume, String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("setsid", program, "-c", PRELUDE + script);
+    builder.environment().put("LC_ALL", "C");
+    builder.environment().put("V", volume.toString());
+    builder.environment().put("OTHER", directory.toString());
+    builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    builder.redirectError(ProcessBuilder.Redirect.DISCARD);
+    return builder.start();
+  }
+
+  private static Finding play(Play play, Path volume) throws Exception {
+    Path group = GROUPS.resolve(play.job() + ".service");
+    boolean unit = UNITS.contains(play) && Files.isWritable(GROUPS);
+    List<Process> jobs = new ArrayList<>();
+    try {
+      String enter = unit ? "echo $$ > " + Files.createDirectories(group) + "/cgroup.procs; " : "";
+      jobs.add(job("bash", volume, "blocks steady 4K"));
+      jobs.add(job("bash", volume, play.calm));
+      Process job =
+          job(
+              directory.resolve(play.job()).toString(),
+              volume,
+              enter + "read || exit; SECONDS=0; " + play.script);
+      jobs.add(job);
+      return watch(play, volume, job);
+    } finally {
+      for (Process job : jobs) {
+        job.descendants().forEach(ProcessHandle::destroyForcibly);
+        job.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+      }
+      if (unit) {
+        await("the job's cgroup is empty")
+            .until(() -> group.toFile().delete() || !Files.exists(group));
+      }
+    }
+  }
+
+  /** Reads the machine each second. After the calm time, a line lets the job begin. */
+  private static Finding watch(Play play, Path volume, Process job) throws Exception {
+    // Other processes on the machine may take more memory. So that play sees only the processes of
+    // all plays.
+    boolean memory = play == Play.FEEDER;
+    Path own = Files.createDirectories(directory.resolve("proc"));
+    UsageReader reader =
+        memory ? new UsageReader(own, Path.of("/sys"), own, own, () -> 0) : new UsageReader();
+    List<Evidence> evidence =
+        memory
+            ? List.of(new Evidence("memory_pressure_ratio", 0.3, "/proc/pressure/memory"))
+            : List.of();
+    HostStateReader host = new HostStateReader(volume);
+    Finding finding = null;
+    Instant since = Instant.MAX;
+    long due = System.nanoTime();
+    for (int second = 0; second <= CALM_SECONDS + BEFORE_SECONDS + AFTER_SECONDS; second++) {
+      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+      due += 1_000_000_000L;
+      if (second == CALM_SECONDS) {
+        job.getOutputStream().write('\n');
+        job.getOutputStream().flush();
+      }
+      if (memory) {
+        link(own, "uptime");
+        for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
+          link(own, Long.toString(process.pid()));
+        }
+      }
+      reader.look(host.read(), System.nanoTime());
+      if (second >= CALM_SECONDS + BEFORE_SECONDS) {
+        Instant now = Instant.now();
+        since = now.isBefore(since) ? now : since;
+        Finding raw = new Finding("m1", play.cause, Severity.WARNING, since, "slow", evidence, "");
+        finding = reader.complete(report(now, raw), "m1", System.nanoTime()).findings().getFirst();
+      }
+    }
+    return Objects.requireNonNull(finding);
+  }
+
+  private static void link(Path proc, String name) throws IOException {
+    if (!Files.isSymbolicLink(proc.resolve(name))) {
+      Files.createSymbolicLink(proc.resolve(name), Path.of("/proc", name));
+    }
+  }
+
+  private static Finding found(Play play) {
+    assumeTrue(
+        !UNITS.contains(play) || Files.isWritable(GROUPS), "needs control groups of version 1");
+    return Objects.requireNonNull(FOUND.get(play));
+  }
+
+  private static WatchReport report(Instant now, Finding finding) {
+    return new WatchReport(
+        now,
+        WatchStatus.WARNING,
+        new WatchReport.Cluster("", 1, "m1", 1, 0, 1, 0),
+        List.of(),
+        List.of(),
+        List.of(finding),
+        null,
+        null);
+  }
+
+  private static List<String> names(Finding finding) {
+    return finding.contributors().stream()
+        .map(
+            contributor ->
+                Objects.requireNonNullElse(
+                    contributor.process(), String.valueOf(contributor.unit())))
+        .toList();
+  }
+
+  @Test
+  void shouldNameABackupInItsUnit() {
+    Finding found = found(Play.NIGHTLY_BACKUP);
+
+    assertThat(names(found)).containsExactly("nightly-backup");
+    Contributor backup = found.contributors().getFirst();
+    assertThat(backup.unit()).isEqualTo("nightly-backup.service");
+    assertThat(backup.share()).isGreaterThan(0.7);
+    assertThat(backup.since())
+        .isBetween(
+            found.since().minusSeconds(BEFORE_SECONDS + 2),
+            found.since().minusSeconds(BEFORE_SECONDS - 2));
+  }
+
+  @Test
+  void shouldNameWhoPullsAnImageOfManySmallFiles() {
+    Finding found = found(Play.IMAGE_PULL);
+
+    assertThat(found.text()).contains("image-pull");
+    assertThat(names(found)).hasSize(1);
+  }
+
+  @Test
+  void shouldNameWhoWroteWhatTheKernelFlushesLater() {
+    Finding found = found(Play.LOG_SHIPPER);
+
+    assertThat(names(found)).as(found.text()).containsExactly("log-shipper");
+  }
+
+  @Test
+  void shouldNameAShortJobOfEachFewSeconds() {
+    Finding found = found(Play.SHORT_JOB);
+
+    assertThat(found.text()).contains("short-job");
+  }
+
+  @Test
+  void shouldNotNameWhoWritesToAnotherDisk() {
+    Finding found = found(Play.INNOCENT);
+
+    assertThat(found.contributors()).isEmpty();
+    assertThat(found.text())
+        .isEqualTo(
+            "slow. The processes here used the disk no more than before: look at the storage below"
+                + " it and its other users");
+  }
+
+  @Test
+  void shouldTellTheNewJobFromTheOldOne() {
+    Finding found = found(Play.NEWCOMER);
+
+    assertThat(names(found)).containsExactly("newcomer");
+  }
+
+  @Test
+  void shouldNameNobodyForADeletedFile() {
+    Finding found = found(Play.DELETION);
+
+    assertThat(found.contributors()).isEmpty();
+  }
+
+  @Test
+  void shouldNameWhoBurnsTheProcessors() {
+    Finding found = found(Play.BURNER);
+
+    assertThat(names(found)).contains("burner");
+  }
+
+  @Test
+  void shouldNameWhoTakesTheMemory() {
+    Finding found = found(Play.FEEDER);
+
+    assertThat(names(found).getFirst()).isEqualTo("tail");
+  }
+
+  @Test
+  void shouldReportTheDiscardsOfFstrim() {
+    Finding found = found(Play.TRIM);
+
+    assertThat(found.text())
+        .startsWith("slow. The disk discarded ")
+        .doesNotContain("no more than before");
+    assertThat(found.contributors()).isEmpty();
+  }
+}

@@ -1,0 +1,43 @@
+package io.etcdprobe.fsync.workspace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.real.LoopVolume;
+import io.etcdprobe.testing.Require;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A workspace on a real volume. */
+class WorkspaceIT {
+
+  @TempDir Path directory;
+
+  /** ext4 does so after an error of its disk. */
+  @Test
+  void shouldNotAdviseToMountABrokenFileSystemReadWrite() throws Exception {
+    try (LoopVolume volume = LoopVolume.create(directory, 64L << 20, "errors=remount-ro")) {
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
+      Path trigger = Path.of("/sys/fs/ext4", volume.name(), "trigger_fs_error");
+      assumeTrue(Files.exists(trigger), "needs a kernel with this switch");
+      Files.writeString(trigger, "a test");
+
+      assertThat(refusal(volume.path()))
+          .contains("the kernel has made read-only, as it does after an error of the disk")
+          .doesNotContain("remount it");
+    }
+  }
+
+  private static String refusal(Path path) throws IOException {
+    ProbeException refused =
+        catchThrowableOfType(ProbeException.class, () -> Workspace.open(path).close());
+    assertThat(refused).as("refusal of %s", path).isNotNull();
+    assertThat(refused.getMessage()).doesNotContain("\n");
+    return refused.getMessage();
+  }
+}

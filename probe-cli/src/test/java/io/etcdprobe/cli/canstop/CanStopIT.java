@@ -1,0 +1,400 @@
+package io.etcdprobe.cli.canstop;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Smoke;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code can-stop} on real clusters. */
+class CanStopIT {
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  private static Result ask(EtcdCluster cluster, String... words) {
+    List<String> all = new ArrayList<>(List.of("can-stop", "--endpoints", cluster.endpoints()));
+    all.addAll(List.of(words));
+    return ProbeProcess.inside(all.toArray(String[]::new));
+  }
+
+  @Smoke
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void shouldTellTheLeaderFromAFollower(EtcdBuild build) throws Exception {
+    EtcdCluster cluster = EtcdCluster.shared(build);
+
+    JsonNode first = new ObjectMapper().readTree(ask(cluster, "m1", "--format=json").out());
+
+    assertThat(first.at("/schema").asText()).isEqualTo("etcd-probe/can-stop/v1");
+    assertThat(first.at("/member").asText()).isEqualTo("m1");
+    boolean leads = cluster.member(0).ctl("endpoint", "status").contains(", true, false, ");
+    assertThat(first.at("/verdict").asText()).as("%s", first).isEqualTo("yes");
+    assertThat(first.at("/reasons/0/text").asText())
+        .isEqualTo("2 of 3 voting members remain, and 2 are needed");
+    assertThat(first.at("/reasons/1/text").asText().equals("it is the leader")).isEqualTo(leads);
+    assertThat(first.at("/successor").asText()).matches(leads ? "m[23]" : "null");
+  }
+
+  @Test
+  void shouldLetOneCallerStopOneMember() throws Exception {
+    EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
+
+    Result first = ask(cluster, "m1", "--hold=5m", "--holder=first");
+    Result second = ask(cluster, "m2");
+    Result refused = ask(cluster, "--release", "--holder=second");
+    Result released = ask(cluster, "--release", "--holder=first");
+
+    assertThat(first.status()).as(first.out()).isZero();
+    assertThat(second.status()).isEqualTo(2);
+    assertThat(second.out()).startsWith("no: m2: first has a hold for stopping m1 until 20");
+    assertThat(refused.status()).isEqualTo(2);
+    assertThat(released.out()).isEqualTo("released the hold for m1\n");
+  }
+
+  @Test
+  void shouldWaitUntilTheOtherMemberIsBackAndKeepTheSecondCallerOut() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      cluster.member(2).kill();
+      Result down = ask(cluster, "m2");
+      assertThat(down.status()).isEqualTo(2);
+      assertThat(down.out())
+          .isEqualTo(
+              "no: m2: 1 of 3 voting members would remain, and 2 are needed: m3 is not"
+                  + " responding\n");
+
+      ProbeProcess waits =
+          ProbeProcess.start(
+              data,
+              List.of(),
+              "can-stop",
+              "m2",
+              "--wait=1m",
+              "--hold=5m",
+              "--holder=first",
+              "--endpoints",
+              cluster.endpoints());
+      waits.until("it waits", () -> waits.said().contains("waiting: no: m2: 1 of 3"));
+      cluster.member(2).restart();
+      Result back = waits.await();
+      assertThat(back.status()).as(back.out()).isZero();
+
+      Result second = ask(cluster, "m1", "--hold=5m", "--holder=second");
+      assertThat(second.status()).isEqualTo(2);
+      assertThat(second.out()).contains("first has a hold for stopping m2 until 20");
+      assertThat(ask(cluster, "m2", "--hold=5m", "--holder=first").status()).isZero();
+      assertThat(ask(cluster, "--release", "--holder=first").out())
+          .isEqualTo("released the hold for m2\n");
+      assertThat(ask(cluster, "m1").status()).isZero();
+    }
+  }
+
+  @Test
+  void reportsAConnectionErrorAsThatError() throws Exception {
+    String https = EtcdCluster.shared(EtcdBuild.onPath()).url(0).replace("http:", "https:");
+
+    Result closed = ProbeProcess.inside("can-stop", "m1", "--endpoints=127.0.0.1:1");
+    Result tls = ProbeProcess.inside("can-stop", "m1", "--endpoints=" + https);
+
+    assertThat(closed.status()).isEqualTo(3);
+    assertThat(closed.out())
+        .startsWith("unknown: m1: ")
+        .contains("127.0.0.1:1", "nothing listens there");
+    assertThat(tls.status()).isEqualTo(3);
+    assertThat(tls.out()).contains("use http://");
+  }
+
+  @Test
+  void refusesWithAnExpiredPeerCertificate() throws Exception {
+    PeerTls tls = new PeerTls(Files.createTempDirectory(data, "tls"));
+    try (EtcdCluster cluster = new EtcdCluster(data, 3, tls.flags().toArray(String[]::new))) {
+      tls.expire();
+
+      Result result = ask(cluster, "m2");
+
+      assertThat(result.status()).isEqualTo(2);
+      assertThat(result.out()).contains("the peer certificate of m2 expired at 2021-01-01");
+    }
+  }
+
+  @ParameterizedTest(name = "advertised: {0}")
+  @ValueSource(booleans = {true, false})
+  void answersTheSameThroughALoadBalancer(boolean advertised) throws Exception {
+    int port = FreePorts.one();
+    String balancer = "http://127.0.0.1:" + port;
+    AtomicInteger turn = new AtomicInteger();
+    String urls =
+        "--advertise-client-urls=" + (advertised ? balancer + "," : "") + "http://127.0.0.1:{port}";
+    try (EtcdCluster cluster = new EtcdCluster(data, 3, urls);
+        Relay _ =
+            new Relay(
+                port,
+                () ->
+                    new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(),
+                        cluster.member(turn.getAndIncrement() % 3).endpoint().getPort()),
+                from -> Relay.Fate.PASSES)) {
+      for (String member : List.of("m1", "m2", "m3")) {
+        Result result = ProbeProcess.inside("can-stop", member, "--endpoints=" + balancer);
+        assertThat(result.out()).startsWith("yes: " + member + ": 2 of 3 voting members remain");
+      }
+      assertThat(ProbeProcess.inside("watch", "--once", "--endpoints=" + balancer).out())
+          .contains("m1", "m2", "m3");
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void worksWithTheDocumentedRoleAndFailsClosedWithLess(EtcdBuild build) throws Exception {
+    Path password = Files.writeString(data.resolve("password"), "secret");
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3, "--bcrypt-cost=4")) {
+      List<String> commands = new ArrayList<>();
+      Files.readAllLines(Path.of("../docs/watch.md")).stream()
+          .filter(line -> line.matches("etcdctl (role|user grant-role) .*"))
+          .forEach(line -> commands.add(line.substring("etcdctl ".length())));
+      commands.addFirst("user add etcd-probe:secret");
+      commands.addAll(
+          List.of(
+              "user add narrow:secret",
+              "role add narrow",
+              "role grant-permission narrow readwrite etcd-probe/canary",
+              "user grant-role narrow narrow",
+              "user add root:secret",
+              "role add root",
+              "user grant-role root root",
+              "auth enable"));
+      for (String command : commands) {
+        cluster.member(0).ctl(command.split(" ", -1));
+      }
+      String login = "--password-file=" + password;
+
+      Result held = ask(cluster, "m2", "--hold=5m", "--user=etcd-probe", login);
+      Result narrow = ask(cluster, "m3", "--user=narrow", login);
+      Result notReleased = ask(cluster, "--release", "--user=narrow", login);
+      Result released = ask(cluster, "--release", "--user=etcd-probe", login);
+
+      assertThat(held.status()).as(held.out()).isZero();
+      assertThat(narrow.status()).isEqualTo(3);
+      assertThat(narrow.out()).contains("etcd-probe/hold could not be read: permission denied");
+      assertThat(notReleased.status()).isEqualTo(3);
+      assertThat(released.out()).isEqualTo("released the hold for m2\n");
+    }
+  }
+
+  @Test
+  void allowsTheCuresForNoSpace() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      EtcdMember small = cluster.member(2);
+      small.kill();
+      small.restart("--quota-backend-bytes=100000");
+      EtcdMember.awaitHealthy(small.url());
+      assertThatThrownBy(() -> small.put("large", new byte[200_000]))
+          .isInstanceOf(IOException.class);
+
+      Result raise = ask(cluster, "m3", "--wait=30s");
+      Result other = ask(cluster, "m2");
+      Result defrag = ask(cluster, "m2", "--for=defrag", "--hold=5m");
+
+      assertThat(raise.out()).startsWith("yes: m3").contains("--quota-backend-bytes");
+      assertThat(other.out()).startsWith("no: m2: the NOSPACE alarm blocks writes");
+      assertThat(defrag.out()).startsWith("yes: m2").contains("note: no hold can be taken");
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void allowsOnlyTheRemovalOfTheCorruptLeader(EtcdBuild build) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
+      EtcdMember first = cluster.member(0);
+      Path empty = data.resolve("empty");
+      first.ctl("snapshot", "save", empty.toString());
+      for (String value : List.of("good", "evil")) {
+        cluster.restore(empty, empty, empty);
+        first.ctl("put", "key", value);
+        first.ctl("snapshot", "save", data.resolve(value).toString());
+      }
+      cluster.restore(data.resolve("evil"), data.resolve("good"), data.resolve("good"));
+      cluster.lead(0);
+      first.raiseAlarm("CORRUPT");
+
+      assertThat(ask(cluster, "m1", "--for=remove", "--hold=5m").out()).startsWith("yes: m1");
+      assertThat(ask(cluster, "m2", "--for=remove").out())
+          .startsWith("no: m2")
+          .contains("CORRUPT", "replace m1 first");
+    }
+  }
+
+  @Test
+  void refusesTheUpgradeTo36WithKeysInTheV2Store() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
+        HttpClient http = HttpClient.newHttpClient()) {
+      assertThat(ask(cluster, "m2", "--for=upgrade=3.6.6").out())
+          .startsWith("yes")
+          .doesNotContain("v2");
+      http.send(
+          HttpRequest.newBuilder(URI.create(cluster.url(0) + "/v2/keys/service/db?value=a"))
+              .PUT(HttpRequest.BodyPublishers.noBody())
+              .build(),
+          HttpResponse.BodyHandlers.discarding());
+
+      assertThat(ask(cluster, "m2", "--for=upgrade=3.6.6").out())
+          .startsWith("no: m2: the v2 store is in use");
+    }
+  }
+
+  @Test
+  void allowsARollbackExactlyWhileEtcdDoes() throws Exception {
+    EtcdBuild older = release("3.4");
+    EtcdBuild newer = release("3.5");
+    try (EtcdCluster cluster = new EtcdCluster(older, data, 3)) {
+      EtcdMember second = cluster.member(1);
+      replace(second, newer);
+      assertThat(ask(cluster, "m2", "--for=upgrade=3.4.23", "--wait=30s").out()).startsWith("yes");
+      replace(second, older);
+
+      for (EtcdMember member : cluster.members()) {
+        replace(member, newer);
+      }
+      await("the cluster version rises")
+          .until(() -> Files.readString(second.log()).contains("\"to\":\"3.5\""));
+      assertThat(ask(cluster, "m2", "--for=upgrade=3.4.23").out())
+          .startsWith("no: m2")
+          .contains("3.4.23 refuses to start");
+      second.restartWith(older);
+      assertThat(ProcessHandle.of(second.pid()).map(ProcessHandle::onExit).orElseThrow())
+          .succeedsWithin(Duration.ofMinutes(1));
+      assertThat(second.log()).content().contains("cluster cannot be downgraded");
+    }
+  }
+
+  private static void replace(EtcdMember member, EtcdBuild build) throws Exception {
+    member.restartWith(build);
+    EtcdMember.awaitHealthy(member.url());
+  }
+
+  /** Returns the newest build of a minor version, and requires that there is one. */
+  private static EtcdBuild release(String series) throws Exception {
+    EtcdBuild found = null;
+    for (EtcdBuild build : EtcdBuild.all()) {
+      if (build.exists()
+          && Programs.run(new ProcessBuilder(build.etcd().toString(), "--version"))
+              .contains("Version: " + series + ".")) {
+        found = build;
+      }
+    }
+    Require.that(found != null, "etcd " + series);
+    return Objects.requireNonNull(found);
+  }
+
+  @Test
+  void sidecarsStoreNothingAndAnswerOnlyFromNewReadings() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      cluster.lead(0);
+      List<Integer> ports = FreePorts.some(3);
+      List<ProbeProcess> sidecars = new ArrayList<>();
+      try {
+        for (int i = 0; i < 3; i++) {
+          sidecars.add(
+              ProbeProcess.start(
+                  data,
+                  List.of(),
+                  "sidecar",
+                  "--listen=127.0.0.1:" + ports.get(i),
+                  "--endpoints=" + cluster.url(i)));
+        }
+        for (int i = 0; i < 3; i++) {
+          int port = ports.get(i);
+          sidecars.get(i).until("a yes", () -> sidecar(port).status() == 0);
+        }
+        assertThat(cluster.member(0).ctl("get", "", "--from-key", "-w=json"))
+            .contains("\"revision\":1,")
+            .doesNotContain("kvs");
+
+        assertThat(ask(cluster, "m3", "--hold=5m", "--holder=node3").status()).isZero();
+        assertThat(sidecar(ports.get(1)).out()).startsWith("no: m2: node3 has a hold");
+        assertThat(ask(cluster, "--release", "--holder=node3").status()).isZero();
+        assertThat(sidecar(ports.get(1)).status()).isZero();
+
+        cluster.member(2).halt();
+        assertThat(sidecar(ports.get(1)).out()).startsWith("no: m2: 1 of 3 voting members");
+      } finally {
+        for (ProbeProcess sidecar : sidecars) {
+          sidecar.signal("TERM");
+          sidecar.await();
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldAnswerFromASidecarAndForManyClusters() throws Exception {
+    EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
+    int port = FreePorts.one();
+    ProbeProcess sidecar =
+        ProbeProcess.start(
+            data,
+            List.of(),
+            "sidecar",
+            "--listen=127.0.0.1:" + port,
+            "--endpoints=" + cluster.url(1));
+    sidecar.until("it listens", () -> sidecar.said().contains("127.0.0.1:" + port));
+    sidecar.until("it judged", () -> sidecar(port, "--for=restart").status() < 3);
+    Result own = sidecar(port, "--wait=20s");
+    assertThat(own.status()).as(own.err()).isZero();
+    assertThat(own.out()).matches("(?s)yes: m2: .*");
+    assertThat(sidecar(port, "m7").err()).contains("'m7' is not a member; name one of m1, m2, m3");
+    sidecar.signal("TERM");
+    sidecar.await();
+
+    Path file = data.resolve("fleet.yaml");
+    Files.writeString(
+        file,
+        "clusters:\n  - {name: one, endpoints: '%s'}\n  - {name: gone, endpoints: '127.0.0.1:1'}\n"
+            .formatted(cluster.endpoints()));
+    Result fleet = ProbeProcess.inside("can-stop", "--fleet=" + file);
+    assertThat(fleet.status()).as("that of the worst answer").isEqualTo(3);
+    assertThat(fleet.out().lines())
+        .satisfiesExactly(
+            heading -> assertThat(heading).matches("cluster  member +answer +reason"),
+            gone -> assertThat(gone).matches("gone +\\S+ +(unknown|no) .*"),
+            first -> assertThat(first).matches("one +m1 +yes.*"),
+            second -> assertThat(second).matches("one +m2 +yes.*"),
+            third -> assertThat(third).matches("one +m3 +yes.*"));
+  }
+
+  private static Result sidecar(int port, String... words) {
+    List<String> all = new ArrayList<>(List.of("can-stop", "--sidecar=http://127.0.0.1:" + port));
+    all.addAll(List.of(words));
+    return ProbeProcess.inside(all.toArray(String[]::new));
+  }
+}

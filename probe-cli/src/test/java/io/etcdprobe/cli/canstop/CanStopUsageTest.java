@@ -1,0 +1,76 @@
+package io.etcdprobe.cli.canstop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code can-stop} refuses before it asks a member. */
+class CanStopUsageTest {
+
+  @Test
+  void rejectsAnEmptyMemberName() {
+    Result result = ProbeProcess.inside("can-stop", "");
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("MEMBER is empty");
+  }
+
+  @Test
+  void needsTheMembersNameForARemoteEndpoint() {
+    Result result = ProbeProcess.inside("can-stop", "--endpoints=etcd.invalid:2379");
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("name the member");
+  }
+
+  private static Result sidecar(int port, String... words) {
+    List<String> all = new ArrayList<>(List.of("can-stop", "--sidecar=http://127.0.0.1:" + port));
+    all.addAll(List.of(words));
+    return ProbeProcess.inside(all.toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--for=drain|--for: 'drain' is not known; give restart, reboot, defrag, remove or",
+        "--for=upgrade=4|--for: '4' is no version",
+        "--hold=1s|--hold: give 30s to 1d",
+        "--hold=1m --release|--hold and --release exclude each other",
+        "--holder= --hold=1m|--holder is empty",
+        "--wait=5|'5' has no unit",
+        "--sidecar=a:1 --hold=1m|--hold has no effect with --sidecar; leave out one of them",
+        "--fleet=f --endpoints=a:1|--endpoints has no effect with --fleet",
+        "--fleet=f|--fleet lists all members; leave out m1",
+        "--endpoints=ftp://a:1|is not like https://10.0.0.1:2379"
+      })
+  void shouldRefuseInOneLine(String options, String reason) {
+    List<String> words = new ArrayList<>(List.of("can-stop", "m1"));
+    words.addAll(List.of(options.split(" ", -1)));
+
+    Result result = ProbeProcess.inside(words.toArray(String[]::new));
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.errLines()).hasSize(1);
+    assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
+  }
+
+  @Test
+  void shouldSayWhereThereIsNothingToAsk() {
+    Result closed = sidecar(1);
+    Result missing = ProbeProcess.inside("can-stop", "--fleet=no-such-folder/clusters.yaml");
+
+    assertThat(closed.status()).isEqualTo(3);
+    assertThat(closed.errLines()).hasSize(1);
+    assertThat(closed.err()).contains("no sidecar listens there");
+    assertThat(missing.status()).isEqualTo(3);
+    assertThat(missing.errLines()).hasSize(1);
+    assertThat(missing.err()).contains("no-such-folder/clusters.yaml");
+  }
+}

@@ -1,0 +1,63 @@
+package io.etcdprobe.cli.canstop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.export.text.canstop.StopText;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members are restarted by the answers of {@code can-stop} alone. */
+class RollingRestartIT {
+
+  private static final Duration ELECTIONS = Duration.ofSeconds(5);
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  @Test
+  void shouldLoseNoWrite() throws Exception {
+    try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.onPath(), data, 5);
+        ExecutorService pool = Executors.newSingleThreadExecutor()) {
+      CountDownLatch end = new CountDownLatch(1);
+      Future<Integer> written =
+          pool.submit(
+              () -> {
+                int keys = 0;
+                while (!end.await(30, TimeUnit.MILLISECONDS)) {
+                  assertThat(cluster.writes("load/" + keys, ELECTIONS)).isTrue();
+                  keys++;
+                }
+                return keys;
+              });
+      try {
+        for (String member : List.of("m1", "m2", "m3", "m4", "m5")) {
+          StopAnswer answer = cluster.ask(member, Duration.ofMinutes(5), Duration.ofMinutes(1));
+          assertThat(answer.allowed()).as(StopText.line(answer)).isTrue();
+          if (answer.successor() != null) {
+            cluster.moveLeadership(answer);
+          }
+          cluster.stop(member);
+          cluster.start(member);
+          cluster.release();
+        }
+      } finally {
+        end.countDown();
+      }
+
+      int keys = written.get();
+      assertThat(keys).isGreaterThan(500);
+      assertThat(cluster.count("load/")).isEqualTo(keys);
+    }
+  }
+}

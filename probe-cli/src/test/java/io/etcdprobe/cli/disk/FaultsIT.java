@@ -1,0 +1,354 @@
+package io.etcdprobe.cli.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.UsageTest;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Smoke;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What can go wrong with a run, on real file systems and with real signals. */
+@Timeout(180)
+class FaultsIT {
+
+  @TempDir Path scratch;
+  @TempDir Path directory;
+  private boolean mounted;
+
+  @AfterEach
+  void unmount() throws Exception {
+    if (mounted) {
+      command("umount", "-l", directory.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INT", "TERM", "HUP"})
+  void shouldReportWhatItHasWhenItIsAskedToStop(String signal) throws Exception {
+    ProbeProcess probe =
+        ProbeProcess.start(
+            scratch, List.of(), "disk", "--duration=10m", "--warmup=0s", directory.toString());
+    probe.until("files", this::writing);
+    probe.signal(signal);
+    Result result = probe.await();
+
+    assertThat(result.out().lines().toList().getLast()).endsWith("interrupted");
+    assertThat(result.status()).isIn(0, 1, 2, 3);
+    assertThat(result.err()).isEmpty();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSayThatItsReportWasLost() throws Exception {
+    assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
+    List<String> shell = List.of("sh", "-c", "exec \"$@\" > /dev/full", "sh");
+    Result result =
+        ProbeProcess.start(
+                scratch,
+                shell,
+                "disk",
+                "--count=23",
+                "--warmup=0s",
+                "--no-burst",
+                directory.toString())
+            .await();
+
+    oneLineAnywhere(result, "standard output is closed or full");
+  }
+
+  @Test
+  void shouldGiveItsVerdictEvenIfAFileCannotBeWritten() throws Exception {
+    Path report = scratch.resolve("report.json");
+    List<String> full = Strace.injectingAt(report, "write:error=ENOSPC");
+    Result result =
+        ProbeProcess.start(
+                scratch,
+                full,
+                "disk",
+                "--pattern=fio",
+                "--count=23",
+                "--max-fsync-p99=1ns,2ns",
+                "--output=" + report,
+                directory.toString())
+            .await();
+
+    assertThat(result.text()).contains("FAIL: ");
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.err())
+        .isEqualTo("etcd-probe: --output: cannot write " + report + ": No space left on device\n");
+    assertThat(report).doesNotExist();
+  }
+
+  @Test
+  void shouldCleanUpAfterARunThatWasKilled() throws Exception {
+    ProbeProcess killed =
+        ProbeProcess.start(scratch, List.of(), "disk", "--duration=10m", directory.toString());
+    killed.until("files", this::writing);
+    killed.signal("KILL");
+    killed.await();
+    assertThat(directory).isNotEmptyDirectory();
+
+    Result next = ProbeProcess.inside("disk", "--count=5", "--warmup=0s", directory.toString());
+
+    assertThat(next.text())
+        .contains("found", "removed .etcd-probe-", "which a killed run had left");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldNotLetTwoRunsMeasureEachOther() throws Exception {
+    ProbeProcess first =
+        ProbeProcess.start(scratch, List.of(), "disk", "--duration=10m", directory.toString());
+    first.until("files", this::writing);
+
+    Result second = ProbeProcess.inside("disk", directory.toString());
+    oneLineAnywhere(second, "is measuring in " + directory);
+    first.signal("INT");
+    first.await();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSayThatTheDirectoryDisappeared() throws Exception {
+    ProbeProcess probe =
+        ProbeProcess.start(
+            scratch,
+            List.of(),
+            "disk",
+            // So slow that it makes no new file, which would fail too.
+            "--rate=20",
+            "--duration=10m",
+            "--warmup=0s",
+            directory.toString());
+    probe.until("files", this::writing);
+    command("rm", "-rf", workspace(directory).toString());
+    Result result = probe.await();
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("was removed").doesNotContain("\tat ");
+    assertThat(result.errLines()).hasSize(1);
+  }
+
+  @Test
+  void shouldRefuseADirectoryThatIsNotWritable() throws Exception {
+    Require.programs("setpriv");
+    command("chmod", "0555", directory.toString());
+    List<String> withoutOverride =
+        root()
+            ? List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search,-fowner")
+            : List.of();
+    Result result =
+        ProbeProcess.start(scratch, withoutOverride, "disk", directory.toString()).await();
+    command("chmod", "0755", directory.toString());
+
+    oneLine(result, "is not writable by this user");
+  }
+
+  @Test
+  void shouldRefuseAReadOnlyFileSystem() throws Exception {
+    mountTmpfs("ro,size=1m");
+    oneLine(ProbeProcess.inside("disk", directory.toString()), "is on a read-only file system");
+  }
+
+  @Test
+  void shouldSayThatThereAreNoInodes() throws Exception {
+    mountTmpfs("size=900m,nr_inodes=1");
+    oneLine(
+        ProbeProcess.inside("disk", directory.toString()),
+        "has no free inodes (df -i), though 900 MiB are free");
+  }
+
+  @Test
+  void shouldRefuseAFileSystemThatItWouldFill() throws Exception {
+    mountTmpfs("size=100m");
+    oneLine(ProbeProcess.inside("disk", directory.toString()), "has 100 MiB free, the run needs");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
+    mountTmpfs("size=440m");
+    ProbeProcess probe =
+        ProbeProcess.start(
+            scratch,
+            // The run looks at the free space once a second. It learns it late, so a write fails
+            // first.
+            Strace.injecting("%fstatfs,%statfs:delay_exit=1500000"),
+            "disk",
+            "--rate=1000",
+            "--duration=20s",
+            "--warmup=0s",
+            directory.toString());
+    probe.until("files", this::writing);
+    Path filler = directory.resolve("filler");
+    // The volume shrinks to what is used, and dd takes the last bytes.
+    FileStore volume = Files.getFileStore(directory);
+    probe.until("it has shrunk", () -> shrink(volume));
+    command("dd", "if=/dev/zero", "of=" + filler, "bs=1M");
+    Result result = probe.await();
+
+    // strace writes a line of its own if the process ends during a delay.
+    String err = result.err().replaceAll("(?m)^strace: .*\n", "");
+    oneLineAnywhere(new Result(result.status(), result.out(), err), "ran out of space after");
+    try (Stream<Path> left = Files.list(directory)) {
+      assertThat(left).containsExactly(filler);
+    }
+  }
+
+  @Test
+  void shouldWarnOfMemoryHoweverFastItIs() throws Exception {
+    mountTmpfs("size=320m");
+    Result result =
+        ProbeProcess.start(
+                scratch,
+                List.of(),
+                "disk",
+                "--rate=500",
+                "--duration=4s",
+                "--warmup=100ms",
+                directory.toString())
+            .await();
+
+    assertThat(result.status()).as(result.out()).isEqualTo(1);
+    assertThat(result.text()).contains("tmpfs is memory: etcd's data would be gone after a reboot");
+    assertThat(result.out()).as("nothing for a terminal in a pipe").doesNotContain("\u001b", "\r");
+  }
+
+  @Smoke
+  @Test
+  void shouldWriteTheFilesThatWereAskedForAndPlainJson() throws Exception {
+    Path report = scratch.resolve("report.json");
+    Path log = scratch.resolve("log.hlog");
+    Result result =
+        ProbeProcess.inside(
+            "disk",
+            "--pattern=fio",
+            "--count=23",
+            "--warmup=0s",
+            "--format=json",
+            "--output=" + report,
+            "--hdr=" + log,
+            directory.toString());
+
+    JsonNode printed = new ObjectMapper().readTree(result.out());
+    assertThat(printed).isEqualTo(new ObjectMapper().readTree(report.toFile()));
+    assertThat(printed.at("/latency/wal_fsync/count").asInt()).isEqualTo(23);
+    // 23 samples pass nothing. A disk that is busy with others may stall in them.
+    assertThat(printed.at("/verdict/status").asText()).isIn("inconclusive", "warn", "fail");
+    assertThat(result.status())
+        .isEqualTo(
+            Map.of("inconclusive", 3, "warn", 1, "fail", 2)
+                .get(printed.at("/verdict/status").asText()));
+    assertThat(result.err()).isEmpty();
+    assertThat(Files.readString(log)).contains("Tag=wal_fsync,");
+  }
+
+  @Test
+  void shouldWriteSomethingIntoEveryFileThatCanBeAskedFor() throws Exception {
+    List<String> words =
+        new ArrayList<>(List.of("disk", "--pattern=fio", "--count=23", "--warmup=0s"));
+    for (String option : UsageTest.fileOptions()) {
+      words.add(option + "=" + scratch.resolve("new" + option));
+    }
+    words.add(directory.toString());
+
+    Result result = ProbeProcess.inside(words.toArray(String[]::new));
+
+    assertThat(result.err()).isEmpty();
+    for (String option : UsageTest.fileOptions()) {
+      assertThat(scratch.resolve("new" + option)).isNotEmptyFile();
+    }
+  }
+
+  @Test
+  void shouldNotMindThatNobodyReads() throws Exception {
+    List<String> shell = List.of("sh", "-c", "\"$@\" | head -c 1", "sh");
+    Result result =
+        ProbeProcess.start(
+                scratch, shell, "disk", "--count=23", "--warmup=0s", directory.toString())
+            .await();
+
+    assertThat(result.err()).doesNotContain("Exception");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private boolean writing() {
+    return writing(directory);
+  }
+
+  /** Whether a run has begun to write to its files in this directory. */
+  static boolean writing(Path directory) {
+    Path workspace = workspace(directory);
+    return workspace != null
+        && Files.exists(workspace.resolve("db"))
+        && Files.exists(workspace.resolve("wal/0.tmp"));
+  }
+
+  private static Path workspace(Path directory) {
+    try (Stream<Path> children = Files.list(directory)) {
+      return children
+          .filter(child -> child.getFileName().toString().startsWith(".etcd-probe-"))
+          .findFirst()
+          .orElse(null);
+    } catch (IOException gone) {
+      return null;
+    }
+  }
+
+  private void mountTmpfs(String options) throws Exception {
+    Require.root();
+    assertThat(command("mount", "-t", "tmpfs", "-o", options, "tmpfs", directory.toString()))
+        .isZero();
+    mounted = true;
+  }
+
+  private boolean shrink(FileStore volume) {
+    try {
+      long size = volume.getTotalSpace() - volume.getUnallocatedSpace() + 4096;
+      return command("mount", "-o", "remount,size=" + size, directory.toString()) == 0;
+    } catch (IOException | InterruptedException failed) {
+      throw new AssertionError(failed);
+    }
+  }
+
+  private static boolean root() {
+    return System.getProperty("user.name").equals("root");
+  }
+
+  private static int command(String... command) throws IOException, InterruptedException {
+    return new ProcessBuilder(command)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+
+  static void oneLine(Result result, String reason) {
+    oneLineAnywhere(result, reason);
+    assertThat(result.out()).doesNotContain("Exception");
+  }
+
+  private static void oneLineAnywhere(Result result, String reason) {
+    assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
+    assertThat(result.errLines()).hasSize(1);
+    assertThat(result.status()).isEqualTo(3);
+  }
+}

@@ -1,0 +1,215 @@
+package io.etcdprobe.cli.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A disk that answers errors, stalls or hangs: strace injects that into the calls of the command.
+ */
+@Timeout(180)
+class InjectedFaultsIT {
+
+  @TempDir Path scratch;
+  @TempDir Path directory;
+
+  @Test
+  void shouldFailADiskThatAnswersAnError() throws Exception {
+    Result result = strace("fdatasync:error=EIO:when=100").await();
+
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.text())
+        .contains("FAIL: fdatasync failed with EIO (input/output error): etcd ends itself");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSuspectAThinPoolWhereAWriteFindsNoSpaceOnAnEmptyVolume() throws Exception {
+    Result result = strace("fdatasync:error=ENOSPC:when=100").await();
+
+    assertThat(result.errLines())
+        .singleElement()
+        .asString()
+        .contains("reports no space, though", "a thin pool");
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldFailADiskThatAnswersAnErrorFromTheFirstWriteOn() throws Exception {
+    Instant before = Instant.now();
+    Path report = scratch.resolve("report.json");
+    Result result =
+        strace("fdatasync:error=EIO", "--output=" + report, directory.toString()).await();
+
+    assertThat(result.status()).as(result.out() + result.err()).isEqualTo(2);
+    assertThat(result.text()).contains("FAIL: fdatasync failed with EIO (input/output error)");
+    assertThat(result.err()).isEmpty();
+    assertThat(Instant.parse(new ObjectMapper().readTree(report.toFile()).at("/start").asText()))
+        .isAfter(before);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldWarnOfAStallAndNameItsMeaning() throws Exception {
+    Result result = strace("fdatasync:delay_exit=300000:when=100").await();
+
+    // Four threads write, and each stalls once. A disk that is busy with others adds stalls of its
+    // own, and may fail for them.
+    assertThat(result.text())
+        .containsPattern(
+            "(?s)stalls over 100 ms: \\d+(.* 3\\d\\d ms in .*, the disk's, beyond 2H){4}");
+    assertThat(result.text()).contains("a leader's heartbeats are late");
+    assertThat(result.status()).isEqualTo(result.text().contains(" FAIL: ") ? 2 : 1);
+  }
+
+  @Test
+  void shouldHoldAStallAgainstALimitBelowTheHeartbeatInterval() throws Exception {
+    Result result =
+        strace(
+                "fdatasync:delay_exit=300000:when=60",
+                "--heartbeat-interval=2s",
+                "--election-timeout=20s",
+                "--max-stall=20ms,200ms",
+                directory.toString())
+            .await();
+
+    assertThat(result.status()).as(result.out()).isEqualTo(2);
+    assertThat(result.text())
+        .contains("within the heartbeat interval of 2 s, but beyond the limit of 200 ms");
+  }
+
+  @Test
+  void shouldFailADiskThatStallsForTheElectionTimeout() throws Exception {
+    Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
+
+    assertThat(result.status()).isEqualTo(2);
+    // 44 % for 1.2 s; a disk that is busy with others adds to each stall.
+    assertThat(result.text())
+        .containsPattern("a leader can lose its leadership \\([4-9]\\d % with three members\\)");
+    assertThat(result.text()).contains(" lost leaderships", "advice --heartbeat-interval=");
+  }
+
+  @Test
+  void shouldFailADiskThatIsFarTooSlowAsSoonAsThatIsCertain() throws Exception {
+    Result result = strace("fdatasync:delay_enter=200000").await();
+
+    assertThat(result.status()).as(result.out()).isEqualTo(2);
+    assertThat(result.text()).contains("beyond 50 ms", "; certain after ");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldSayThatTheDiskQuotaIsExhausted() throws Exception {
+    Result result = strace("pwrite64:error=EDQUOT:when=60").await();
+
+    FaultsIT.oneLine(result, "the disk quota in " + directory + " was exhausted after");
+  }
+
+  /** Such as NFS without its lock service. */
+  @Test
+  void shouldMeasureOnAFileSystemWithoutLocks() throws Exception {
+    Path other = Files.createDirectory(directory.resolve(".etcd-probe-4711-0badcafe"));
+    Result result =
+        strace("flock:error=ENOLCK", "--duration=1s", "--warmup=0s", directory.toString()).await();
+
+    assertThat(result.err()).doesNotContain("cannot ");
+    assertThat(result.text())
+        .contains(
+            "fdatasync", ".etcd-probe-4711-0badcafe is of another run, which may have been killed");
+    assertThat(Files.list(directory)).containsExactly(other);
+  }
+
+  @Test
+  void shouldEndAtOnceWhenItIsAskedTwiceEvenIfTheDiskHangs() throws Exception {
+    ProbeProcess probe = strace("fdatasync:delay_enter=30000000:when=8+");
+    probe.until("files", () -> FaultsIT.writing(directory));
+    probe.signal("INT");
+    // The first signal takes effect only when the file system call returns. The second one follows
+    // as fast as a user can press the key.
+    probe.interruptUntilExit();
+    Result result = probe.await();
+
+    assertThat(result.status()).as(result.out() + result.err()).isEqualTo(130);
+    assertThat(result.err()).isEqualTo("etcd-probe: stopped\n");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldReportADiskThatHangsInsteadOfHangingWithIt() throws Exception {
+    Path other = Files.createDirectory(scratch.resolve("other"));
+    // A thread's eighth call is in the warm-up, its fortieth in the measured time. The command
+    // waits
+    // ten seconds for a call that hangs, and the process lasts as long as the call.
+    List<ProbeProcess> probes = new ArrayList<>();
+    for (Map.Entry<Path, Integer> first : Map.of(directory, 8, other, 40).entrySet()) {
+      probes.add(
+          strace(
+              "fdatasync:delay_enter=16000000:when=" + first.getValue() + "+",
+              "--rate=150",
+              "--duration=3s",
+              "--warmup=500ms",
+              first.getKey().toString()));
+    }
+
+    for (ProbeProcess probe : probes) {
+      Result result = probe.await();
+      assertThat(result.status()).as(result.out() + result.err()).isEqualTo(2);
+      assertThat(result.text())
+          .containsPattern("FAIL: (one stall of|\\d+ stalls, the longest)")
+          .contains("a leader loses its leadership");
+    }
+    assertThat(directory).isEmptyDirectory();
+    assertThat(other).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldTellNodeProblemDetectorOfADiskThatHangs() throws Exception {
+    Result result =
+        strace(
+                "write:delay_enter=7000000:when=60+",
+                "--format=npd",
+                "--warmup=0s",
+                directory.toString())
+            .await();
+
+    assertThat(result.out()).startsWith("CRITICAL: a write has hung for ").hasLineCount(1);
+    assertThat(result.status()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldSayThatAFileSystemIsDamaged() throws Exception {
+    FaultsIT.oneLine(
+        strace("mkdirat:error=EUCLEAN").await(),
+        directory + " takes no new directory: the file system is damaged; etcd could not write");
+  }
+
+  /**
+   * Starts the command under strace, which counts the calls of each of the four writing threads
+   * separately.
+   */
+  private ProbeProcess strace(String injection) throws IOException {
+    return strace(injection, "--rate=150", "--duration=6s", "--warmup=500ms", directory.toString());
+  }
+
+  private ProbeProcess strace(String injection, String... arguments) throws IOException {
+    return ProbeProcess.start(
+        scratch,
+        Strace.injecting(injection),
+        Stream.concat(Stream.of("disk"), Arrays.stream(arguments)).toArray(String[]::new));
+  }
+}

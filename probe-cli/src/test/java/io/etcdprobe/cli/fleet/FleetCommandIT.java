@@ -1,0 +1,151 @@
+package io.etcdprobe.cli.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code watch --fleet} and {@code sidecar --clusters} with real clusters. */
+@Timeout(180)
+class FleetCommandIT {
+
+  @TempDir Path scratch;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path memory;
+
+  private static String entry(String name, EtcdCluster cluster) {
+    return "  - {name: " + name + ", endpoints: '" + cluster.endpoints() + "'}\n";
+  }
+
+  @Test
+  void shouldWatchSeveralClustersAndFollowTheirList() throws Exception {
+    Path file = scratch.resolve("fleet.yaml");
+    EtcdCluster first = EtcdCluster.shared(EtcdBuild.onPath());
+    try (EtcdCluster second = new EtcdCluster(memory, 3)) {
+      Files.writeString(
+          file,
+          "clusters:\n"
+              + entry("one", first)
+              + "  - {name: gone, endpoints: 'http://127.0.0.1:1'}\n"
+              + "  - {name: typo, endpoint: h}\n"
+              + "modules:\n  - {name: plain, targets: ['127.0.0.1:*']}\n");
+
+      ProbeProcess watch =
+          ProbeProcess.start(scratch, List.of(), "watch", "--fleet=" + file, "--once", "--for=9s");
+      int port = FreePorts.one();
+      ProbeProcess sidecar =
+          ProbeProcess.start(
+              scratch,
+              List.of(),
+              "sidecar",
+              "--clusters=" + file,
+              "--clusters-interval=5s",
+              "--listen=127.0.0.1:" + port);
+      sidecar.until("a judgement", () -> get(port, "/cluster?name=one").contains("Healthy"));
+      assertThat(get(port, "/probe?module=plain&target=" + encoded(second.endpoints())))
+          .contains("etcd_probe_cluster_size 3.0");
+      assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"plain " + second.endpoints());
+      assertThat(get(port, "/probe?module=plain&target=10.0.0.1:2379")).contains("is not for");
+
+      Result once = watch.await();
+      assertThat(once.out()).contains("3 clusters").containsPattern("one +ok +3/3");
+      assertThat(once.out()).containsPattern("typo +unknown .*fleet.yaml:4: typo.endpoint");
+      assertThat(once.out()).containsPattern("gone +(unknown|critical) +0/1");
+      assertThat(once.status()).isIn(2, 3);
+
+      Files.writeString(file, "clusters: [}");
+      sidecar.until("the fault is told", () -> sidecar.said().contains("is not YAML"));
+      assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"one\"");
+
+      Files.writeString(file, "clusters:\n" + entry("two", second));
+      sidecar.until("the new one", () -> get(port, "/cluster?name=two").contains("Healthy"));
+      assertThat(get(port, "/cluster?name=one")).contains("no such cluster");
+
+      second.member(0).kill();
+      sidecar.until("its end is found", () -> sidecar.printed().contains("member-down"));
+      assertThat(sidecar.printed()).contains("\"cluster\":\"two\"");
+      sidecar.signal("TERM");
+      assertThat(sidecar.await().status()).isZero();
+    }
+  }
+
+  /** On a volume that is mounted later: its folder is there and empty. */
+  @Test
+  void shouldWaitForTheListOfClusters() throws Exception {
+    Path folder = Files.createDirectory(scratch.resolve("clusters"));
+    ProbeProcess sidecar =
+        ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--clusters=" + folder);
+    sidecar.until("it waits", () -> sidecar.said().contains(folder + " has no file"));
+    Path file = Files.writeString(scratch.resolve("a.yaml"), "endpoints: http://127.0.0.1:1\n");
+    Files.move(file, folder.resolve("a.yaml"));
+    sidecar.until("it watches", () -> sidecar.said().contains("; watching 1 cluster of"));
+    sidecar.signal("TERM");
+
+    assertThat(sidecar.await().status()).isZero();
+  }
+
+  @Test
+  void shouldTakeModulesFromTheSidecarsOwnConfigurationToo() throws Exception {
+    Path config = scratch.resolve("sidecar.yaml");
+    int port = FreePorts.one();
+    String modules = "modules: [{name: plain, targets: ['127.0.0.1:*']}]\n";
+    Files.writeString(config, "listen: 127.0.0.1:" + port + "\n" + modules);
+    EtcdCluster cluster = EtcdCluster.shared(EtcdBuild.onPath());
+    ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
+    String probe = "/probe?module=plain&target=" + encoded(cluster.endpoints());
+    sidecar.until(
+        "the cluster is asked", () -> get(port, probe).contains("etcd_probe_cluster_size 3.0"));
+    sidecar.signal("TERM");
+    assertThat(sidecar.await().status()).isZero();
+
+    Files.writeString(config, "clusters: " + scratch + "\n" + modules);
+    Result apart = ProbeProcess.inside("sidecar", "--config=" + config);
+
+    assertThat(apart.errLines())
+        .singleElement()
+        .asString()
+        .contains(config + ":2: modules: belongs into the file that 'clusters' names");
+    assertThat(apart.status()).isEqualTo(3);
+  }
+
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  /** The page, or nothing while nobody listens. */
+  private static String get(int port, String path) {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client
+          .send(
+              HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                  .timeout(Duration.ofSeconds(15))
+                  .build(),
+              HttpResponse.BodyHandlers.ofString())
+          .body();
+    } catch (IOException notYet) {
+      return "";
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      return "";
+    }
+  }
+}

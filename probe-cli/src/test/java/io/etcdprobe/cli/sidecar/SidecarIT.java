@@ -1,0 +1,408 @@
+package io.etcdprobe.cli.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Smoke;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** {@code sidecar} as a process of its own. */
+class SidecarIT {
+
+  private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
+
+  @TempDir Path scratch;
+  private Path disk;
+
+  @BeforeEach
+  void makeDisk() throws Exception {
+    disk = Files.createDirectory(scratch.resolve("disk"));
+  }
+
+  /** The launcher starts it that way. */
+  @Test
+  void reloadsAlthoughItWasStartedWithSighupIgnored() throws Exception {
+    Path file = Files.writeString(scratch.resolve("probe.yaml"), "listen: 127.0.0.1:0\n");
+    List<String> ignoring = List.of("sh", "-c", "trap '' HUP; exec \"$@\"", "sh");
+    ProbeProcess sidecar =
+        ProbeProcess.start(scratch, ignoring, "sidecar", NOBODY, "--config=" + file);
+    sidecar.until("it listens", () -> sidecar.said().contains("listening on "));
+
+    sidecar.signal("HUP");
+
+    sidecar.until("it reloads", () -> sidecar.said().contains("configuration read again"));
+    sidecar.signal("TERM");
+    assertThat(sidecar.await().status()).isZero();
+  }
+
+  /** As at boot: a volume with all its files is mounted late, and somebody reloads too early. */
+  @Test
+  void shouldWaitForWhatComesByItselfAndServeWhatItCan() throws Exception {
+    Path volume = scratch.resolve("volume");
+    Path config = volume.resolve("probe.yaml");
+    ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
+    sidecar.until("it waits", () -> sidecar.said().contains(config + " does not exist; waiting"));
+    sidecar.signal("HUP");
+    Files.createDirectory(volume);
+    Path password = volume.resolve("late/password");
+    Path web = volume.resolve("late/web.yml");
+    Path events = volume.resolve("late/events");
+    Files.writeString(
+        volume.resolve("new.yaml"),
+        "endpoints: http://127.0.0.1:1\nlisten: 127.0.0.1:0\nuser: u\npassword-file: "
+            + (password + "\nweb-config: " + web + "\nevents: " + events)
+            + ("\nprobe-dir: " + disk + "\n"));
+    Files.move(volume.resolve("new.yaml"), config);
+    sidecar.until("it probes", () -> sidecar.said().contains("probe of " + disk + ": running"));
+    sidecar.until("it names them", () -> sidecar.said().contains(password + " does not exist;"));
+    assertThat(sidecar.said())
+        .contains(web + ": does not exist", events.getParent() + " does not exist")
+        .contains("; not listening yet");
+
+    Path late = Files.createDirectory(volume.resolve("new"));
+    Files.writeString(late.resolve("password"), "secret\n");
+    Files.writeString(late.resolve("web.yml"), "http_server_config: {http2: true}\n");
+    Files.move(late, volume.resolve("late"));
+    sidecar.until("it listens", () -> sidecar.said().contains(": listening on 127.0.0.1:"));
+    sidecar.until("it asks", () -> sidecar.said().contains("password can be used now"));
+    sidecar.until("it tells", () -> Files.exists(events) && read(events).contains("member-down"));
+    assertThat(count(sidecar.said(), web + ": does not exist")).isOne();
+    sidecar.signal("TERM");
+
+    assertThat(sidecar.await().status()).isZero();
+  }
+
+  @Test
+  void shouldLeaveNoPasswordInACoreDump() throws Exception {
+    assumeTrue(
+        Files.readString(Path.of("/proc/sys/kernel/core_pattern")).startsWith("core"),
+        "needs core dumps in the working directory");
+    Path password = Files.writeString(scratch.resolve("password"), "hunter2-hunter2");
+    // As in an image, where nothing limits them.
+    List<String> unlimited =
+        List.of("sh", "-c", "cd \"$0\" && ulimit -c unlimited && exec \"$@\"", disk.toString());
+    ProbeProcess sidecar =
+        ProbeProcess.start(
+            scratch, unlimited, arguments("--user=probe", "--password-file=" + password));
+    sidecar.until("it has read it", () -> sidecar.said().contains("does not answer"));
+    sidecar.signal("ABRT");
+    sidecar.await();
+
+    for (Path dump : entries(disk)) {
+      assertThat(Files.readString(dump, StandardCharsets.ISO_8859_1).contains("hunter2-"))
+          .as("the password is in " + dump)
+          .isFalse();
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException unreadable) {
+      throw new IllegalStateException(unreadable);
+    }
+  }
+
+  @Test
+  void shouldTakeANewConfigurationKeepTheOldOneIfItIsBrokenAndLeaveNothingBehind()
+      throws Exception {
+    Path file = scratch.resolve("probe.yaml");
+    Path events = scratch.resolve("events");
+    String common = "listen: 127.0.0.1:0\nendpoints: http://127.0.0.1:1\nevents: " + events + "\n";
+    Files.writeString(file, common + "probe-dir: " + disk + "\n");
+    ProbeProcess sidecar = start("--config=" + file);
+    sidecar.until("it probes", () -> sidecar.said().contains("probe of " + disk + ": running"));
+
+    String url = url(sidecar);
+    sidecar.until("a first judgement", () -> status(url + "/-/ready") == 200);
+    assertThat(get(url + "/metrics").body())
+        .contains("etcd_probe_disk_samples_total ", "etcd_probe_status{status=\"unknown\",} 1.0");
+    assertThat(get(url + "/api/v1/status").body()).contains(disk.toString());
+
+    Path other = Files.createDirectory(scratch.resolve("other"));
+    Files.writeString(file, common + "probe-dir: " + other + "\nprobe: {interval: 100ms}\n");
+    Files.move(events, scratch.resolve("events.1"));
+    sidecar.signal("HUP");
+    sidecar.until(
+        "it is taken",
+        () -> sidecar.said().contains("read again: probe-dir, probe.interval changed"));
+    sidecar.until("the other is probed", () -> !entries(other).isEmpty());
+    assertThat(entries(disk)).isEmpty();
+    assertThat(events).exists();
+
+    Files.writeString(file, common + "probe-dir: " + disk + "\ninterval: 1\n");
+    sidecar.signal("HUP");
+    sidecar.until(
+        "it is refused",
+        () -> sidecar.said().contains("the old one is kept: " + file + ":5: interval: '1' has no"));
+    assertThat(entries(other)).isNotEmpty();
+
+    sidecar.signal("TERM");
+    long before = System.nanoTime();
+    Result result = sidecar.await();
+    assertThat(result.status()).isZero();
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(3));
+    assertThat(entries(other)).isEmpty();
+    assertThat(result.out()).isEmpty();
+    assertThat(status(url + "/-/healthy")).isZero();
+    // The time of the finding decides which of the two files contains it.
+    assertThat(Files.readString(scratch.resolve("events.1")) + Files.readString(events))
+        .contains("\"member-down\"");
+  }
+
+  @Test
+  void shouldRemoveItsFileInTimeWhileASyncHangs() throws Exception {
+    ProbeProcess sidecar =
+        startWithSlowSyncs(20_000_000, arguments("--probe-dir=" + disk, "--probe-interval=100ms"));
+    // The log reports several changes once in ten seconds, and the sync still hangs then.
+    sidecar.until("a sync hangs", () -> sidecar.said().contains("has not answered for"));
+
+    sidecar.signal("TERM");
+    long before = System.nanoTime();
+    sidecar.until("its file is gone", () -> entries(disk).isEmpty());
+
+    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(3));
+    // While the call hangs, a thread of the process remains, so the process cannot end earlier.
+    assertThat(sidecar.await().status()).isZero();
+  }
+
+  /** Like a container that has used up its share of the processors, or is frozen. */
+  @Test
+  void shouldNotBlameTheDiskForItsOwnStandstills() throws Exception {
+    Path memory = Path.of("/dev/shm");
+    assumeTrue(Files.isWritable(memory), "needs a disk that never stalls, /dev/shm");
+    Path quick = Files.createTempDirectory(memory, "etcd-probe-test");
+    try {
+      // A sample is under way most of the time, and none is a stall by itself.
+      ProbeProcess sidecar =
+          startWithSlowSyncs(
+              40_000,
+              "sidecar",
+              NOBODY,
+              "--listen=127.0.0.1:0",
+              "--probe-dir=" + quick,
+              "--probe-interval=100ms");
+      sidecar.until("it probes", () -> sidecar.said().contains(quick + ": running"));
+      String url = url(sidecar);
+      sidecar.until("some are met", () -> standStill(sidecar) && stalls(url, "host|probe") >= 4);
+
+      String said = "fdatasync of the WAL took ";
+      String whose = ", while the host did not run us either";
+      // The log holds back what changes often; the status always has the latest reason.
+      sidecar.until(
+          "it is said",
+          () ->
+              standStill(sidecar)
+                  && body(url + "/api/v1/status")
+                      .matches("(?s).*" + said + "[^\"]+" + whose + ".*"));
+
+      assertThat(stalls(url, "disk")).isZero();
+      sidecar.signal("TERM");
+      assertThat(sidecar.await().status()).isZero();
+      assertThat(entries(quick)).isEmpty();
+    } finally {
+      remove(quick);
+    }
+  }
+
+  /**
+   * Starts the process so that each fdatasync takes this much longer, except those of its practice.
+   */
+  private ProbeProcess startWithSlowSyncs(long micros, String... arguments) throws IOException {
+    Require.programs("strace");
+    List<String> launcher =
+        List.of(
+            "strace",
+            "-f",
+            "--seccomp-bpf",
+            "-o",
+            "/dev/null",
+            "-e",
+            "trace=fdatasync",
+            "-e",
+            // The probe first practises with 2,500 calls in memory.
+            "inject=fdatasync:delay_enter=" + micros + ":when=2520+");
+    return ProbeProcess.start(scratch, launcher, arguments);
+  }
+
+  /** Stops the process for twice the heartbeat interval, then lets it take samples for a while. */
+  private static boolean standStill(ProbeProcess process) {
+    try {
+      process.signal("STOP");
+      Thread.sleep(200);
+      process.signal("CONT");
+      Thread.sleep(ThreadLocalRandom.current().nextLong(100, 400));
+      return true;
+    } catch (IOException | InterruptedException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  /** How many samples of these origins took longer than a heartbeat interval. */
+  private static double stalls(String url, String origins) {
+    Pattern series =
+        Pattern.compile(
+            "etcd_probe_disk_stalls_total\\{beyond=\"heartbeat\",origin=\"("
+                + origins
+                + ")\",?} (.*)");
+    try {
+      return get(url + "/metrics")
+          .body()
+          .lines()
+          .map(series::matcher)
+          .filter(Matcher::matches)
+          .mapToDouble(found -> Double.parseDouble(found.group(2)))
+          .sum();
+    } catch (IOException | InterruptedException failed) {
+      throw new IllegalStateException(failed);
+    }
+  }
+
+  private static String url(ProbeProcess sidecar) {
+    return "http://" + sidecar.said().replaceAll("(?s).*listening on (\\S+).*", "$1");
+  }
+
+  @Test
+  void shouldWaitForADirectoryThatIsNotThereAndForOneThatVanishes() throws Exception {
+    Path later = scratch.resolve("later");
+    ProbeProcess sidecar = start("--probe-dir=" + later);
+    sidecar.until("it is missed", () -> sidecar.said().contains("failed: "));
+    Files.createDirectory(later);
+    sidecar.until("it is probed", () -> sidecar.said().contains("probe of " + later + ": running"));
+
+    Files.move(later, scratch.resolve("gone"));
+    sidecar.until("it is missed again", () -> count(sidecar.said(), "failed: ") == 2);
+    assertThat(sidecar.alive()).isTrue();
+    sidecar.signal("INT");
+
+    assertThat(sidecar.await().status()).isZero();
+  }
+
+  @Smoke
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void shouldSeeTheMemberGoAndComeBack(
+      EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 1)) {
+      ProbeProcess sidecar =
+          ProbeProcess.start(
+              scratch, List.of(), "sidecar", "--listen=127.0.0.1:0", "--endpoints", cluster.url(0));
+      // Its name comes with another answer than its figures.
+      sidecar.until(
+          "it answers",
+          () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? answers.*"));
+      String[] canStop = {"can-stop", "--sidecar=" + url(sidecar), "--format=json"};
+      // Until the name is known, the answer has the member's ID.
+      sidecar.until(
+          "it judged m1",
+          () ->
+              ProbeProcess.inside(canStop)
+                  .out()
+                  .matches("(?s).*\"member\":\"m1\".*\"verdict\":\"no\".*"));
+      Result answer = ProbeProcess.inside(canStop);
+      assertThat(answer.status()).isEqualTo(2);
+      assertThat(answer.out()).contains("it is the only voting member");
+      cluster.member(0).kill();
+      sidecar.until("it is down", () -> event(sidecar, "began", "member-down"));
+      cluster.member(0).restart();
+      sidecar.until("it is back", () -> event(sidecar, "ended", "member-down"));
+      sidecar.signal("TERM");
+
+      Result result = sidecar.await();
+      assertThat(result.status()).isZero();
+      // Its messages about a member keep quiet for a while after each; the end brings the last.
+      assertThat(result.err()).contains("answers again");
+      assertThat(result.out().lines()).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
+    }
+  }
+
+  private static boolean event(ProbeProcess sidecar, String event, String cause) {
+    return sidecar
+        .printed()
+        .lines()
+        .anyMatch(
+            line ->
+                line.contains("\"event\":\"" + event + "\"")
+                    && line.contains("\"cause\":\"" + cause + "\""));
+  }
+
+  private ProbeProcess start(String... options) throws Exception {
+    return ProbeProcess.start(scratch, List.of(), arguments(options));
+  }
+
+  private static String[] arguments(String... options) {
+    boolean configured = options[0].startsWith("--config");
+    Stream<String> first =
+        configured ? Stream.of("sidecar") : Stream.of("sidecar", NOBODY, "--listen=off");
+    return Stream.concat(first, Stream.of(options)).toArray(String[]::new);
+  }
+
+  /** The HTTP status; zero if nobody listens. */
+  private static int status(String url) {
+    try {
+      return get(url).statusCode();
+    } catch (IOException | InterruptedException nobody) {
+      return 0;
+    }
+  }
+
+  private static String body(String url) {
+    try {
+      return get(url).body();
+    } catch (IOException | InterruptedException nobody) {
+      return "";
+    }
+  }
+
+  private static HttpResponse<String> get(String url) throws IOException, InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.send(
+          HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+  }
+
+  private static void remove(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
+
+  private static int count(String text, String part) {
+    return text.split(Pattern.quote(part), -1).length - 1;
+  }
+
+  private static List<Path> entries(Path directory) {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.toList();
+    } catch (IOException gone) {
+      return List.of();
+    }
+  }
+}

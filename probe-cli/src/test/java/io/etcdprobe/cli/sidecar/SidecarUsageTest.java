@@ -1,0 +1,108 @@
+package io.etcdprobe.cli.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code sidecar} refuses before it starts. */
+class SidecarUsageTest {
+
+  private static final String NOBODY = "--endpoints=http://127.0.0.1:1";
+
+  @TempDir Path scratch;
+  private Path disk;
+
+  @BeforeEach
+  void makeDisk() throws Exception {
+    disk = Files.createDirectory(scratch.resolve("disk"));
+  }
+
+  @Test
+  void shouldPrintItsConfigurationAndTellEachFaultInALine() throws Exception {
+    Path file = Files.writeString(scratch.resolve("probe.yaml"), "probe-dir: /x\nintervall: 1s\n");
+    Result bad =
+        ProbeProcess.inside("sidecar", "--check-config", "--config=" + file, "--timeout=3");
+    Result good = ProbeProcess.inside("sidecar", "--check-config", "--probe-off", NOBODY);
+    Result started = ProbeProcess.inside("sidecar", "--config=" + file, "--password=hunter2");
+    Path nowhere = scratch.resolve("missing/events");
+    Path events = scratch.resolve("events");
+    Result lost = ProbeProcess.inside("sidecar", "--check-config", NOBODY, "--events=" + nowhere);
+    Result kept = ProbeProcess.inside("sidecar", "--check-config", NOBODY, "--events=" + events);
+
+    assertThat(bad.status()).isEqualTo(3);
+    assertThat(bad.errLines())
+        .containsExactly(
+            "etcd-probe: " + file + ":2: intervall: is not a key; did you mean 'interval'?",
+            "etcd-probe: --timeout: '3' has no unit; write 3s or 3ms");
+    assertThat(good.status()).isZero();
+    assertThat(good.text()).contains("off: true # --probe-off", "interval: \"1s\" # default");
+    assertThat(lost.status()).isEqualTo(3);
+    assertThat(lost.errLines())
+        .containsExactly(
+            "etcd-probe: events: cannot append to " + nowhere + ": its directory does not exist");
+    assertThat(kept.status()).isZero();
+    assertThat(events).doesNotExist();
+    assertThat(started.status()).isEqualTo(3);
+    assertThat(started.errLines()).hasSize(1);
+    assertThat(started.err()).doesNotContain("hunter2").contains("a secret must not be here");
+  }
+
+  @Test
+  void shouldTellEveryFaultOfAWebConfigurationAtOnceWithItsLine() throws Exception {
+    Path web =
+        Files.writeString(
+            scratch.resolve("web.yml"), "tls_server_conf: {}\nbasic_auth_users:\n  bob: hunter2\n");
+
+    Result checked =
+        ProbeProcess.inside("sidecar", NOBODY, "--check-config", "--web-config=" + web);
+
+    assertThat(checked.status()).isEqualTo(3);
+    assertThat(checked.errLines())
+        .containsExactly(
+            "etcd-probe: "
+                + web
+                + ":1: tls_server_conf: is not a key; did you mean 'tls_server_config'?",
+            "etcd-probe: "
+                + web
+                + ":3: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y): make one with"
+                + " htpasswd -nBC 10 bob");
+  }
+
+  @Test
+  void shouldRefuseToStartInOneLineWhereAPersonHasToMend() throws Exception {
+    Path noKey = Files.writeString(scratch.resolve("no.crt"), "-----BEGIN");
+    Path web = Files.writeString(scratch.resolve("web.yml"), "tls_server_conf: {}\n");
+    HttpServer taken =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+    try {
+      for (List<String> options :
+          List.of(
+              List.of("--listen=127.0.0.1:" + taken.getAddress().getPort()),
+              List.of("--listen=off", "--cacert=" + noKey),
+              List.of("--listen=off", "--events=" + disk),
+              List.of("--listen=127.0.0.1:0", "--web-config=" + web))) {
+        Result result =
+            ProbeProcess.inside(
+                Stream.concat(Stream.of("sidecar", NOBODY), options.stream())
+                    .toArray(String[]::new));
+
+        assertThat(result.status()).as(options.toString()).isEqualTo(3);
+        assertThat(result.errLines()).as(options.toString()).hasSize(1);
+        assertThat(result.err()).startsWith("etcd-probe: ").doesNotContain("defect");
+      }
+    } finally {
+      taken.stop(0);
+    }
+  }
+}

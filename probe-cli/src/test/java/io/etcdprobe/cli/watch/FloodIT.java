@@ -1,0 +1,80 @@
+package io.etcdprobe.cli.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One key is written until the quota is reached. */
+class FloodIT {
+
+  private static final String KEY = "configmaps/kube-system/extension-apiserver-authentication";
+
+  @TempDir Path scratch;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  @Test
+  void shouldNameTheKeyLongBeforeTheQuotaIsReached() throws Exception {
+    EtcdBuild build = EtcdBuild.onPath();
+    build.require();
+    try (EtcdMember etcd = EtcdMember.launch(build, data, "--quota-backend-bytes=120000000")) {
+      EtcdMember.awaitHealthy(etcd.url());
+      ProbeProcess watch =
+          ProbeProcess.start(scratch, List.of(), "watch", "--endpoints", etcd.url());
+      watch.until("a first judgement", () -> watch.printed().contains(", leader m1"));
+
+      Thread writer = Thread.ofPlatform().daemon().start(() -> flood(etcd));
+      watch.until("the quota is reached", () -> watch.printed().contains(" alarm critical: "));
+      writer.join();
+      watch.signal("TERM");
+      watch.await();
+
+      String first = line(watch, " began m1 quota warning: ");
+      String alarm = line(watch, " alarm critical: ");
+      assertThat(first)
+          .contains("it reaches its quota in ")
+          .contains("; most written: " + KEY + ": ");
+      assertThat(alarm).contains("NOSPACE").contains("; most written: " + KEY + ": ");
+      assertThat(Duration.between(time(first), time(alarm))).isGreaterThan(Duration.ofSeconds(15));
+    }
+  }
+
+  /** 3 MB a second. */
+  private static void flood(EtcdMember etcd) {
+    try {
+      for (long due = System.nanoTime(); ; due += 100_000_000) {
+        etcd.put("/registry/" + KEY, new byte[300_000]);
+        TimeUnit.NANOSECONDS.sleep(due - System.nanoTime()); // the pace of the load
+      }
+    } catch (IOException full) {
+      // The quota is reached.
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static String line(ProbeProcess watch, String text) {
+    return watch
+        .printed()
+        .lines()
+        .filter(line -> line.contains(text))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no" + text + "in " + watch.printed()));
+  }
+
+  private static Instant time(String line) {
+    return Instant.parse(line.substring(0, line.indexOf(' ')));
+  }
+}

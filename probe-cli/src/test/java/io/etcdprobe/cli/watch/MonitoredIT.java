@@ -1,0 +1,165 @@
+package io.etcdprobe.cli.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code watch --once} for monitoring systems, on real members and with a real sidecar. */
+class MonitoredIT {
+
+  private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");
+
+  @TempDir Path scratch;
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  @BeforeEach
+  void requireEtcd() throws Exception {
+    EtcdBuild.onPath().require();
+  }
+
+  @Test
+  void shouldJudgeTheMemberOnThisNodeForNodeProblemDetector() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      Result all = onceHealthy("--format=nagios", "--endpoints", cluster.endpoints());
+      Result well = onceHealthy("--format=npd", "--endpoints", cluster.url(0));
+      cluster.member(0).kill();
+      Result gone = asked("--format=npd", "--endpoints", cluster.endpoints());
+      Result other =
+          onceHealthy("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
+      Result started = watch("--format=npd", "--endpoints", cluster.endpoints());
+
+      assertThat(well.out()).startsWith("OK: m1 answers; m").hasLineCount(1);
+      assertThat(all.out())
+          .startsWith("OK: m")
+          .contains("3 of 3 members answer", " | 'critical'=0;;;0 ", "'m1_put'=0.")
+          .hasLineCount(1);
+      // The other members are not on this node.
+      assertThat(gone.out()).startsWith("CRITICAL: m1 member down: ").hasLineCount(1);
+      assertThat(gone.status()).isEqualTo(1);
+      assertThat(other.out()).startsWith("OK: m2 answers; ");
+      // On a slow machine the start of a JVM leaves too little of the five seconds for a verdict.
+      assertThat(started.status() + " " + started.out())
+          .matches("(1 CRITICAL: m1 member down|2 UNKNOWN): .*\n");
+    }
+  }
+
+  @Test
+  void shouldAnswerNodeProblemDetectorBeforeItIsKilled() throws Exception {
+    // Connections are accepted by the kernel, and nobody answers them.
+    try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Result result =
+          watch("--format=npd", "--timeout=1h", "--sidecar=127.0.0.1:" + hangs.getLocalPort());
+
+      assertThat(result.out())
+          .isEqualTo("UNKNOWN: no result in time: the sidecar hangs or the machine is busy\n");
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void shouldTellOfAMemberThatWasDownBeforeTheSidecarBegan() throws Exception {
+    ProbeProcess sidecar = sidecar("http://127.0.0.1:1");
+    try {
+      String address = address(sidecar);
+      sidecar.until("it is down", () -> asked(address, "--local").status() == 2);
+
+      Result down = watch(address, "--format=npd");
+      assertThat(down.out()).startsWith("CRITICAL: 127.0.0.1:1 member down: ");
+      assertThat(down.status()).isEqualTo(1);
+    } finally {
+      sidecar.signal("TERM");
+      sidecar.await();
+    }
+  }
+
+  @Test
+  void shouldTellTheSidecarsLastVerdictInEachForm() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
+      ProbeProcess sidecar = sidecar(cluster.url(0));
+      try {
+        String address = address(sidecar);
+        // Its first verdict can be older than the first answer to a write.
+        sidecar.until(
+            "it judged, and measured a write",
+            () -> asked(address, "--format=nagios", "--local").out().contains("'m1_put'=0"));
+
+        JsonNode told = new ObjectMapper().readTree(asked(address, "--format=json").out());
+        Result nagios = onceHealthy(address, "--format=nagios", "--local");
+        Result text = onceHealthy(address);
+        cluster.member(0).kill();
+        sidecar.until("the member is down", () -> asked(address, "--local").status() == 2);
+
+        assertThat(told.at("/members/0/latency/put").asLong()).isPositive();
+        assertThat(told.at("/cluster/leader").asText()).isEqualTo("m1");
+        assertThat(((ObjectNode) told).size()).isEqualTo(9);
+        assertThat(told.at("/peers/paths").isArray()).isTrue();
+        assertThat(nagios.out()).startsWith("OK: m1 is the leader in term ").contains("'m1_put'=0");
+        assertThat(text.text()).startsWith("OK at ").contains("m1 is the leader");
+      } finally {
+        sidecar.signal("TERM");
+        sidecar.await();
+      }
+    }
+  }
+
+  private ProbeProcess sidecar(String endpoint) throws IOException {
+    return ProbeProcess.start(
+        scratch,
+        List.of(),
+        "sidecar",
+        "--endpoints=" + endpoint,
+        "--listen=127.0.0.1:0",
+        "--probe-off");
+  }
+
+  /** The option that asks a sidecar. */
+  private static String address(ProbeProcess sidecar) throws IOException {
+    sidecar.until("it listens", () -> LISTENS.matcher(sidecar.said()).find());
+    Matcher found = LISTENS.matcher(sidecar.said());
+    assertThat(found.find()).isTrue();
+    return "--sidecar=" + found.group(1);
+  }
+
+  private static String[] words(String... arguments) {
+    return Stream.concat(Stream.of("watch", "--once"), Arrays.stream(arguments))
+        .toArray(String[]::new);
+  }
+
+  private static Result onceHealthy(String... arguments) {
+    return ProbeProcess.onceHealthy(words(arguments));
+  }
+
+  private static Result asked(String... arguments) {
+    return ProbeProcess.inside(words(arguments));
+  }
+
+  /** As a process of its own: one for node-problem-detector ends itself when its time is over. */
+  private Result watch(String... arguments) {
+    try {
+      return ProbeProcess.run(scratch, words(arguments));
+    } catch (Exception failed) {
+      throw new AssertionError(failed);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.etcdprobe.cli.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code watch} without a cluster. */
+class WatchUsageTest {
+
+  @Test
+  void shouldBeUnknownWhenNobodyAnswers() {
+    Result result =
+        ProbeProcess.inside(
+            "watch", "--once", "--for=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.text()).contains("UNKNOWN").contains("unreachable");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--endpoints=|no endpoint is given; give for example 127.0.0.1:2379",
+        "--endpoints=a:1,a:1|a:1 is given twice",
+        "--endpoints=ftp://a:1|is not like https://10.0.0.1:2379",
+        "--endpoints=http://a:1/path|is not like https://10.0.0.1:2379",
+        "--endpoints=a:1 --interval=1ms|--interval: less than 100ms",
+        "--endpoints=a:1 --timeout=0s|--timeout: 0 waits for no answer",
+        "--endpoints=a:1 --canary-key=|--canary-key is empty",
+        "--endpoints=a:1 --user=u|--user and --password-file belong together",
+        "--endpoints=a:1 --user=u --password-file=/no/such|password file /no/such does not exist",
+        "--endpoints=a:1 --cacert=/no/such|/no/such",
+        "--endpoints=a:1 --election-timeout=200ms|under five heartbeats",
+        "--endpoints=unix:/run/etcd.sock|a Unix socket cannot be used from here",
+        "--endpoints=[fe80::1%eth0]:2379|an IPv6 address with a zone",
+        "--endpoints=::1:2379|an IPv6 address is written in brackets, like http://[::1]:2379"
+      })
+  void shouldRefuseInOneLine(String options, String reason) {
+    List<String> words = new ArrayList<>(List.of("watch", "--once", "--for=1s"));
+    words.addAll(List.of(options.split(" ", -1)));
+
+    Result result = ProbeProcess.inside(words.toArray(String[]::new));
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.errLines()).hasSize(1);
+    assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
+  }
+}
