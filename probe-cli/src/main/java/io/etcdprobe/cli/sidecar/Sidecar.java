@@ -185,9 +185,11 @@ public final class Sidecar implements AutoCloseable {
     components.watchWhenPossible();
     WatchedCluster cluster = components.cluster();
     LocalHost host = components.host();
+    // Before the judgment: responses that arrive during it are not in its report.
+    boolean settled = cluster.settled();
     WatchReport judged = cluster.watch().judge();
     WatchReport watched = host.machine().complete(judged, cluster.localMember(judged));
-    if (!cluster.settled()
+    if (!settled
         && (watched.status() == WatchStatus.OK
             || (watched.status() == WatchStatus.UNKNOWN && latest != null))) {
       // The first answers alone do not make a cluster well, and after a reload they end no finding.
