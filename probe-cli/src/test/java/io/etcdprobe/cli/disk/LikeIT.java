@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.disk;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,15 +149,10 @@ class LikeIT {
   }
 
   /** Waits until somebody besides us has read the member's metrics, which it counts. */
-  private static void awaitReader(String url, long before) throws Exception {
-    long deadline = System.nanoTime() + 30_000_000_000L;
-    // An answer does not count itself.
-    for (int ours = 1; System.nanoTime() - deadline < 0; ours++) {
-      if (reads(url) - before > ours) {
-        return;
-      }
-    }
-    throw new AssertionError("nobody read the metrics of " + url);
+  private static void awaitReader(String url, long before) {
+    // A response does not count itself.
+    AtomicInteger ours = new AtomicInteger();
+    await("somebody reads the metrics").until(() -> reads(url) - before > ours.incrementAndGet());
   }
 
   private static long reads(String url) throws Exception {

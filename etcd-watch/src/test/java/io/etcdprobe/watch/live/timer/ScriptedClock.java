@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptedClock implements SleepClock {
 
   /**
-   * The timeout for a test with this clock. It ends a hang and is no limit of speed: beside the
-   * commands of other tests, a second of work may take a minute.
+   * The timeout for a test with this clock. It ends a hang and is no limit of speed: on a busy
+   * machine, a second of work may take a minute.
    */
   public static final long TEST_SECONDS = 300;
 

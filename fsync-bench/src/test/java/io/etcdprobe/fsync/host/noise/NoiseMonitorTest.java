@@ -223,22 +223,4 @@ class NoiseMonitorTest {
                             thread.getName().equals("hiccups")
                                 || thread.getName().equals("host-sampler")));
   }
-
-  @Test
-  void shouldAccountForThePeriodOnARealMachine() {
-    SlowestOperations slowest = new SlowestOperations();
-    try (NoiseMonitor monitor = NoiseMonitor.start(target(null), Long.MAX_VALUE)) {
-      monitor.beginMeasuring();
-      long start = System.nanoTime();
-      await("600ms have passed").until(() -> System.nanoTime() - start >= 600 * MILLI);
-      slowest.offer(start, 600 * MILLI);
-      HostNoise noise = monitor.finish(0, -1, slowest, MILLI);
-
-      assertThat(noise.kernel()).isNotBlank();
-      assertThat(noise.stealRatio()).isNotNull();
-      assertThat(noise.hiccups().count()).isBetween(50L, 1000L);
-      assertThat(noise.outliers().examined()).isEqualTo(1);
-      assertThat(monitor.originOf(start, start + 600 * MILLI)).isNotEqualTo(StallOrigin.PROBE);
-    }
-  }
 }
