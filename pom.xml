@@ -394,7 +394,7 @@
             <!-- Not the module's jar: the manifest of etcd-probe.jar adds libraries to the class path. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <properties>
-              <!-- Only methods with @Execution(CONCURRENT) run concurrently, and only within their class. -->
+              <!-- Only methods with @Concurrent run concurrently, and only within their class. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.config.strategy = fixed

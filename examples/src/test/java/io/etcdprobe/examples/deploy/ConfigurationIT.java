@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ class ConfigurationIT {
 
   @TempDir private Path directory;
 
+  @Concurrent
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -34,6 +36,7 @@ class ConfigurationIT {
     assertThat(result.output()).contains("probe-dir: \"/var/lib/etcd/etcd-probe\"");
   }
 
+  @Concurrent
   @Test
   void shouldBeRefusedWithAKeyThatTheSidecarDoesNotKnow() throws Exception {
     Tool.Result result =
@@ -44,6 +47,7 @@ class ConfigurationIT {
     assertThat(result.output()).contains("probe-folder");
   }
 
+  @Concurrent
   @Test
   void shouldNameOnlyVariablesThatTheSidecarTakes() throws Exception {
     Map<String, String> variables = new TreeMap<>();
@@ -61,6 +65,7 @@ class ConfigurationIT {
     variables.values().forEach(value -> assertThat(result.output()).contains(value));
   }
 
+  @Concurrent
   @ParameterizedTest
   @ValueSource(
       strings = {

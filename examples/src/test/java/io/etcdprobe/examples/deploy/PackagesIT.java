@@ -2,6 +2,7 @@ package io.etcdprobe.examples.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ class PackagesIT {
     Require.programs("unshare");
   }
 
+  @Concurrent
   @Test
   void shouldInstallUpgradeRunAndRemoveTheDebianPackage() throws Exception {
     Require.programs("dpkg", "dpkg-deb");
@@ -99,6 +101,7 @@ class PackagesIT {
     assertThat(result.status()).as(result.output()).isZero();
   }
 
+  @Concurrent
   @Test
   void shouldInstallRunAndRemoveTheRpmPackage() throws Exception {
     Require.programs("rpm");

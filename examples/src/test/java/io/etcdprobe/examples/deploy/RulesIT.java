@@ -3,6 +3,7 @@ package io.etcdprobe.examples.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,6 +79,7 @@ class RulesIT {
     assertThat(result.status()).as(result.output()).isZero();
   }
 
+  @Concurrent
   @ParameterizedTest
   @MethodSource("releases")
   void shouldFireAndStaySilentAsTheirTestsSay(PrometheusRelease release) throws Exception {
@@ -90,6 +92,7 @@ class RulesIT {
   }
 
   /** Many sites give each target a label with its host or its zone. */
+  @Concurrent
   @Test
   void shouldJudgeAlikeWhereEachTargetHasALabelOfItsOwn(@TempDir Path directory) throws Exception {
     String promtool = PrometheusRelease.all().getFirst().promtool();

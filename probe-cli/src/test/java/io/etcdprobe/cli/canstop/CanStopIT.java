@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -82,6 +83,7 @@ class CanStopIT {
     assertThat(released.out()).isEqualTo("released the hold for m1\n");
   }
 
+  @Concurrent
   @Test
   void shouldWaitUntilTheOtherMemberIsBackAndKeepTheSecondCallerOut() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -134,6 +136,7 @@ class CanStopIT {
     assertThat(tls.out()).contains("use http://");
   }
 
+  @Concurrent
   @Test
   void refusesWithAnExpiredPeerCertificate() throws Exception {
     PeerTls tls = new PeerTls(Files.createTempDirectory(data, "tls"));
@@ -147,6 +150,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest(name = "advertised: {0}")
   @ValueSource(booleans = {true, false})
   void answersTheSameThroughALoadBalancer(boolean advertised) throws Exception {
@@ -173,6 +177,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void worksWithTheDocumentedRoleAndFailsClosedWithLess(EtcdBuild build) throws Exception {
@@ -211,6 +216,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @Test
   void allowsTheCuresForNoSpace() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -231,6 +237,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void allowsOnlyTheRemovalOfTheCorruptLeader(EtcdBuild build) throws Exception {
@@ -254,6 +261,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @Test
   void refusesTheUpgradeTo36WithKeysInTheV2Store() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
@@ -272,6 +280,7 @@ class CanStopIT {
     }
   }
 
+  @Concurrent
   @Test
   void allowsARollbackExactlyWhileEtcdDoes() throws Exception {
     EtcdBuild older = release("3.4");
@@ -316,6 +325,7 @@ class CanStopIT {
     return Objects.requireNonNull(found);
   }
 
+  @Concurrent
   @Test
   void sidecarsStoreNothingAndAnswerOnlyFromNewReadings() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
@@ -87,6 +88,7 @@ class RollingRestartFilesIT {
   }
 
   /** The real playbook, except that its reboot creates a file. */
+  @Concurrent
   @ParameterizedTest
   @CsvSource({"exit 0,true", "exit 1,false", "exit 2,false", "exit 3,false", "kill -KILL $$,false"})
   void thePlaybookRebootsOnlyAfterStatusZero(String ending, boolean reboots) throws Exception {

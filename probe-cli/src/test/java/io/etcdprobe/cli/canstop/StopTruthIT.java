@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.text.canstop.StopText;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -76,6 +77,7 @@ class StopTruthIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldNeverSayYesWhereWritesStop() throws Exception {
     Require.programs("etcd", "strace");
@@ -138,6 +140,7 @@ class StopTruthIT {
    * the leader does not serve, so it is not counted, although it could vote once the leader is
    * gone.
    */
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void refusesWhereACutLinkWouldCostTheQuorum(EtcdBuild build) throws Exception {
@@ -170,6 +173,7 @@ class StopTruthIT {
     return verdicts;
   }
 
+  @Concurrent
   @Test
   void stopsTheLeaderOfFiveIfOneFollowerStillReachesAQuorum() throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 5)) {
@@ -189,6 +193,7 @@ class StopTruthIT {
   }
 
   /** With 1.2s for each fdatasync some writes still succeed, so only the verdict is checked. */
+  @Concurrent
   @Test
   void refusesWhereASurvivorIsTooSlowOrHangs() throws Exception {
     try (TroubledCluster cluster = new TroubledCluster(EtcdBuild.all().getLast(), data, 3)) {
@@ -200,6 +205,7 @@ class StopTruthIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void refusesWhereAnExpiredCertificateKeepsTheMemberOut(EtcdBuild build) throws Exception {
@@ -221,6 +227,7 @@ class StopTruthIT {
   }
 
   /** m3 holds another value: first at another revision, then at the same one as the others. */
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void stopsNoGoodMemberWhileMembersHoldDifferentData(EtcdBuild build) throws Exception {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.UsageTest;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Smoke;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +42,7 @@ class FaultsIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest
   @ValueSource(strings = {"INT", "TERM", "HUP"})
   void shouldReportWhatItHasWhenItIsAskedToStop(String signal) throws Exception {
@@ -56,6 +59,7 @@ class FaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldSayThatItsReportWasLost() throws Exception {
     assumeTrue(Files.exists(Path.of("/dev/full")), "needs /dev/full");
@@ -74,6 +78,7 @@ class FaultsIT {
     oneLineAnywhere(result, "standard output is closed or full");
   }
 
+  @Concurrent
   @Test
   void shouldGiveItsVerdictEvenIfAFileCannotBeWritten() throws Exception {
     Path report = scratch.resolve("report.json");
@@ -97,6 +102,7 @@ class FaultsIT {
     assertThat(report).doesNotExist();
   }
 
+  @Concurrent
   @Test
   void shouldCleanUpAfterARunThatWasKilled() throws Exception {
     ProbeProcess killed =
@@ -113,6 +119,7 @@ class FaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldNotLetTwoRunsMeasureEachOther() throws Exception {
     ProbeProcess first =
@@ -126,6 +133,7 @@ class FaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldSayThatTheDirectoryDisappeared() throws Exception {
     ProbeProcess probe =
@@ -147,6 +155,7 @@ class FaultsIT {
     assertThat(result.errLines()).hasSize(1);
   }
 
+  @Concurrent
   @Test
   void shouldRefuseADirectoryThatIsNotWritable() throws Exception {
     Require.programs("setpriv");
@@ -162,12 +171,14 @@ class FaultsIT {
     oneLine(result, "is not writable by this user");
   }
 
+  @Concurrent
   @Test
   void shouldRefuseAReadOnlyFileSystem() throws Exception {
     mountTmpfs("ro,size=1m");
     oneLine(ProbeProcess.inside("disk", directory.toString()), "is on a read-only file system");
   }
 
+  @Concurrent
   @Test
   void shouldSayThatThereAreNoInodes() throws Exception {
     mountTmpfs("size=900m,nr_inodes=1");
@@ -176,6 +187,7 @@ class FaultsIT {
         "has no free inodes (df -i), though 900 MiB are free");
   }
 
+  @Concurrent
   @Test
   void shouldRefuseAFileSystemThatItWouldFill() throws Exception {
     mountTmpfs("size=100m");
@@ -183,6 +195,7 @@ class FaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldSayThatTheDiskBecameFullInTheMiddle() throws Exception {
     mountTmpfs("size=440m");
@@ -213,6 +226,7 @@ class FaultsIT {
     }
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldWarnOfMemoryHoweverFastItIs() throws Exception {
     mountTmpfs("size=320m");
@@ -233,6 +247,7 @@ class FaultsIT {
   }
 
   @Smoke
+  @Concurrent
   @Test
   void shouldWriteTheFilesThatWereAskedForAndPlainJson() throws Exception {
     Path report = scratch.resolve("report.json");
@@ -261,6 +276,7 @@ class FaultsIT {
     assertThat(Files.readString(log)).contains("Tag=wal_fsync,");
   }
 
+  @Concurrent
   @Test
   void shouldWriteSomethingIntoEveryFileThatCanBeAskedFor() throws Exception {
     List<String> words =
@@ -278,6 +294,7 @@ class FaultsIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldNotMindThatNobodyReads() throws Exception {
     List<String> shell = List.of("sh", "-c", "\"$@\" | head -c 1", "sh");

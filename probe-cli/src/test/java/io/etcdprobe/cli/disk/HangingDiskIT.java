@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ class HangingDiskIT {
     Require.programs("strace");
   }
 
+  @Concurrent
   @Test
   void shouldGiveItsVerdictAndSayWhichFilesAreLeft() throws Exception {
     ProbeProcess probe = start("--duration=2s");
@@ -45,6 +47,7 @@ class HangingDiskIT {
                 + " it");
   }
 
+  @Concurrent
   @Test
   void shouldEndWhenItIsAskedTwice() throws Exception {
     ProbeProcess probe = start("--duration=10m");

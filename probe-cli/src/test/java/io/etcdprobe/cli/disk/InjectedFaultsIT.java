@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * A disk that answers errors, stalls or hangs: strace injects that into the calls of the command.
@@ -27,6 +29,7 @@ class InjectedFaultsIT {
   @TempDir Path scratch;
   @TempDir Path directory;
 
+  @Concurrent
   @Test
   void shouldFailADiskThatAnswersAnError() throws Exception {
     Result result = strace("fdatasync:error=EIO:when=100").await();
@@ -37,6 +40,7 @@ class InjectedFaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldSuspectAThinPoolWhereAWriteFindsNoSpaceOnAnEmptyVolume() throws Exception {
     Result result = strace("fdatasync:error=ENOSPC:when=100").await();
@@ -49,6 +53,7 @@ class InjectedFaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldFailADiskThatAnswersAnErrorFromTheFirstWriteOn() throws Exception {
     Instant before = Instant.now();
@@ -64,6 +69,7 @@ class InjectedFaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldWarnOfAStallAndNameItsMeaning() throws Exception {
     Result result = strace("fdatasync:delay_exit=300000:when=100").await();
@@ -77,6 +83,7 @@ class InjectedFaultsIT {
     assertThat(result.status()).isEqualTo(result.text().contains(" FAIL: ") ? 2 : 1);
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldHoldAStallAgainstALimitBelowTheHeartbeatInterval() throws Exception {
     Result result =
@@ -93,6 +100,7 @@ class InjectedFaultsIT {
         .contains("within the heartbeat interval of 2 s, but beyond the limit of 200 ms");
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldFailADiskThatStallsForTheElectionTimeout() throws Exception {
     Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
@@ -104,6 +112,7 @@ class InjectedFaultsIT {
     assertThat(result.text()).contains(" lost leaderships", "advice --heartbeat-interval=");
   }
 
+  @Concurrent
   @Test
   void shouldFailADiskThatIsFarTooSlowAsSoonAsThatIsCertain() throws Exception {
     Result result = strace("fdatasync:delay_enter=200000").await();
@@ -113,6 +122,7 @@ class InjectedFaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldSayThatTheDiskQuotaIsExhausted() throws Exception {
     Result result = strace("pwrite64:error=EDQUOT:when=60").await();
@@ -121,6 +131,7 @@ class InjectedFaultsIT {
   }
 
   /** Such as NFS without its lock service. */
+  @Concurrent
   @Test
   void shouldMeasureOnAFileSystemWithoutLocks() throws Exception {
     Path other = Files.createDirectory(directory.resolve(".etcd-probe-4711-0badcafe"));
@@ -134,6 +145,7 @@ class InjectedFaultsIT {
     assertThat(Files.list(directory)).containsExactly(other);
   }
 
+  @Concurrent
   @Test
   void shouldEndAtOnceWhenItIsAskedTwiceEvenIfTheDiskHangs() throws Exception {
     ProbeProcess probe = strace("fdatasync:delay_enter=30000000:when=8+");
@@ -149,6 +161,7 @@ class InjectedFaultsIT {
     assertThat(directory).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldReportADiskThatHangsInsteadOfHangingWithIt() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
@@ -177,6 +190,7 @@ class InjectedFaultsIT {
     assertThat(other).isEmptyDirectory();
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldTellNodeProblemDetectorOfADiskThatHangs() throws Exception {
     Result result =
@@ -191,6 +205,7 @@ class InjectedFaultsIT {
     assertThat(result.status()).isEqualTo(1);
   }
 
+  @Concurrent
   @Test
   void shouldSayThatAFileSystemIsDamaged() throws Exception {
     FaultsIT.oneLine(

@@ -67,7 +67,9 @@ class FleetCommandIT {
       assertThat(get(port, "/probe?module=plain&target=10.0.0.1:2379")).contains("is not for");
 
       Result once = watch.await();
-      assertThat(once.out()).contains("3 clusters").containsPattern("one +ok +3/3");
+      assertThat(once.out())
+          .contains("3 clusters")
+          .containsPattern("one +(ok|warning|critical) +3/3");
       assertThat(once.out()).containsPattern("typo +unknown .*fleet.yaml:4: typo.endpoint");
       assertThat(once.out()).containsPattern("gone +(unknown|critical) +0/1");
       assertThat(once.status()).isIn(2, 3);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -100,6 +101,7 @@ class SeparateVolumesIT {
   }
 
   /** Its own mount of the volume is read-only, as under systemd's ProtectSystem. */
+  @Concurrent
   @Test
   void sidecarFindsTheDatabaseVolumeThroughTheProcess() throws Exception {
     String protect = "mount -o remount,bind,ro \"$0\" && exec \"$@\"";
@@ -110,11 +112,13 @@ class SeparateVolumesIT {
     assertThat(sidecar.printed()).doesNotContain("read-only");
   }
 
+  @Concurrent
   @Test
   void sidecarInAContainerUsesTheGivenVolume() throws Exception {
     awaitFindingAndRefusal(sidecar(CONTAINER, "--data-volume=" + data));
   }
 
+  @Concurrent
   @Test
   void sidecarInAContainerDoesNotTakeTheWalVolumeForTheDatabaseVolume() throws Exception {
     ProbeProcess sidecar = sidecar(CONTAINER);
@@ -127,6 +131,7 @@ class SeparateVolumesIT {
                 .matches("(?s).*\"data_bytes\": ?null,\\s*\"wal_bytes\": ?[0-9].*"));
   }
 
+  @Concurrent
   @Test
   void canStopReadsTheVolumesOfALocalMember() {
     Result answer = ProbeProcess.inside("can-stop", "--for=defrag", "--endpoints=" + member.url());

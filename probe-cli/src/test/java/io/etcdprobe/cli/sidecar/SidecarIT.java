@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,6 +47,7 @@ class SidecarIT {
   }
 
   /** The launcher starts it that way. */
+  @Concurrent
   @Test
   void reloadsAlthoughItWasStartedWithSighupIgnored() throws Exception {
     Path file = Files.writeString(scratch.resolve("probe.yaml"), "listen: 127.0.0.1:0\n");
@@ -61,6 +64,7 @@ class SidecarIT {
   }
 
   /** As at boot: a volume with all its files is mounted late, and somebody reloads too early. */
+  @Concurrent
   @Test
   void shouldWaitForWhatComesByItselfAndServeWhatItCan() throws Exception {
     Path volume = scratch.resolve("volume");
@@ -97,6 +101,7 @@ class SidecarIT {
     assertThat(sidecar.await().status()).isZero();
   }
 
+  @Concurrent
   @Test
   void shouldLeaveNoPasswordInACoreDump() throws Exception {
     assumeTrue(
@@ -128,6 +133,7 @@ class SidecarIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldTakeANewConfigurationKeepTheOldOneIfItIsBrokenAndLeaveNothingBehind()
       throws Exception {
@@ -175,6 +181,7 @@ class SidecarIT {
         .contains("\"member-down\"");
   }
 
+  @Concurrent
   @Test
   void shouldRemoveItsFileInTimeWhileASyncHangs() throws Exception {
     ProbeProcess sidecar =
@@ -192,6 +199,7 @@ class SidecarIT {
   }
 
   /** Like a container that has used up its share of the processors, or is frozen. */
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldNotBlameTheDiskForItsOwnStandstills() throws Exception {
     Path memory = Path.of("/dev/shm");
@@ -287,6 +295,7 @@ class SidecarIT {
     return "http://" + sidecar.said().replaceAll("(?s).*listening on (\\S+).*", "$1");
   }
 
+  @Concurrent
   @Test
   void shouldWaitForADirectoryThatIsNotThereAndForOneThatVanishes() throws Exception {
     Path later = scratch.resolve("later");
@@ -304,6 +313,7 @@ class SidecarIT {
   }
 
   @Smoke
+  @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldSeeTheMemberGoAndComeBack(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -35,6 +36,7 @@ class ClusterKindsIT {
     return EtcdBuild.all();
   }
 
+  @Concurrent
   @Test
   void shouldNotCallMembersDownThatOnlyWeCannotReach() throws Exception {
     // The members listen only at 127.0.0.1. Nobody listens at the addresses that they advertise.
@@ -49,6 +51,7 @@ class ClusterKindsIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldWarnOfAMemberThatWasAddedAndNeverStarted() throws Exception {
     // The check refuses new members until the others have been connected for five seconds.
@@ -76,6 +79,7 @@ class ClusterKindsIT {
   }
 
   /** Like k3s and RKE2: gRPC at one address, HTTP at another. */
+  @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
   void shouldFindHttpApartFromGrpc(EtcdBuild build) throws Exception {
@@ -111,6 +115,7 @@ class ClusterKindsIT {
   }
 
   /** As RKE2 starts members: only their configuration file tells the timing and where HTTP is. */
+  @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
   void shouldReadTheConfigurationFileOfAMemberBesideIt(EtcdBuild build) throws Exception {
@@ -157,6 +162,7 @@ class ClusterKindsIT {
     }
   }
 
+  @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
   void shouldKnowAProxyAndAskForTheMembers(EtcdBuild build) throws Exception {
@@ -197,6 +203,7 @@ class ClusterKindsIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldNotMixTwoClusters() throws Exception {
     Path other = Files.createDirectory(scratch.resolve("other"));
@@ -210,6 +217,7 @@ class ClusterKindsIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldNotGuessTheSizeOfAClusterFromALearner() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +42,7 @@ class WatchIT {
   }
 
   @Smoke
+  @ResourceLock(Concurrent.MACHINE)
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void shouldSeeAHealthyClusterNameItsMembersAndEndSoon(EtcdBuild build) throws Exception {
@@ -78,6 +81,7 @@ class WatchIT {
     assertThat(result.err()).isEmpty();
   }
 
+  @Concurrent
   @Test
   void shouldNameTheMemberThatGoesDownAndTheOneThatIsPaused() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
@@ -127,6 +131,7 @@ class WatchIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldGoOnWithTheOthersAndSayWhy() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
@@ -149,6 +154,7 @@ class WatchIT {
   }
 
   /** etcd's listener for metrics does not speak gRPC. */
+  @Concurrent
   @Test
   void shouldNotCallItWellWhereNobodyAnswersOverGrpc() throws Exception {
     String metrics = "http://127.0.0.1:" + FreePorts.one();
@@ -162,6 +168,7 @@ class WatchIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldWriteNothingWhenItIsToldTo() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
@@ -217,6 +224,7 @@ class WatchIT {
         .doesNotContain("hunter2");
   }
 
+  @Concurrent
   @Test
   void shouldFindMembersThatAdvertiseIpv6AndTakeEtcdctlsEndpoints() throws Exception {
     assumeTrue(ipv6(), "needs IPv6 on loopback");
@@ -252,6 +260,7 @@ class WatchIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldGoOnWhereAMemberAdvertisesANameThatHasNoAddress() throws Exception {
     try (EtcdCluster cluster =
@@ -266,6 +275,7 @@ class WatchIT {
     }
   }
 
+  @Concurrent
   @Test
   void shouldNotSayOkBeforeEachMemberHasAnsweredOrFailed() throws Exception {
     String well = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
