@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,18 @@ class MonitorsIT {
                     .collect(Collectors.joining("\n  ")),
                 ICINGA.resolve("etcd-probe.conf").toAbsolutePath()));
 
-    Tool.Result result = Tool.run("icinga2", "daemon", "--validate", "--config", whole.toString());
+    // By default Icinga switches to its own user, and writes to the system's cache directory.
+    PosixFileAttributes ours = Files.readAttributes(whole, PosixFileAttributes.class);
+    Tool.Result result =
+        Tool.run(
+            "icinga2",
+            "daemon",
+            "--validate",
+            "--config",
+            whole.toString(),
+            "-DConfiguration.RunAsUser=" + ours.owner().getName(),
+            "-DConfiguration.RunAsGroup=" + ours.group().getName(),
+            "-DConfiguration.CacheDir=" + directory);
 
     assertThat(result.status()).as(result.output()).isZero();
     assertThat(result.output()).contains("3 Services").doesNotContain("warning/");
