@@ -3,6 +3,7 @@ package io.etcdprobe.cli.ioping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.LoopDisk;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -96,18 +97,21 @@ class IopingMatrixIT {
     Files.write(file, new byte[1 << 20]);
   }
 
+  @Concurrent
   @Test
-  void shouldSayTheSameOfADirectory() throws Exception {
-    assertThat(compare(directory.toString(), REQUESTS, OUTPUTS)).isGreaterThan(400);
-    assertThat(directory).isEmptyDirectory();
+  void shouldSayTheSameOfADirectory(@TempDir Path own) throws Exception {
+    assertThat(compare(own.toString(), REQUESTS, OUTPUTS)).isGreaterThan(400);
+    assertThat(own).isEmptyDirectory();
   }
 
+  @Concurrent
   @Test
   void shouldSayTheSameOfAFile() throws Exception {
     assertThat(compare(file.toString(), REQUESTS, SOME_OUTPUTS)).isGreaterThan(150);
     assertThat(file).hasSize(1 << 20);
   }
 
+  @Concurrent
   @Test
   void shouldSayTheSameOfABlockDevice() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 1 << 20)) {
@@ -131,6 +135,7 @@ class IopingMatrixIT {
     assertThat(ours.status()).isEqualTo(theirs.status()).isZero();
   }
 
+  @Concurrent
   @Test
   void shouldSayTheSameOfACharacterDevice() throws Exception {
     assertThat(compare("/dev/zero", List.of("", "-C", "-L -s 4k", "-S 64k"), OUTPUTS))
