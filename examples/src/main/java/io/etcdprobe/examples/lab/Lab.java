@@ -90,10 +90,12 @@ public final class Lab {
             options.etcd(),
             options.next() == null ? options.etcd() : options.next(),
             options.watch(),
+            options.sidecar(),
             TimeUnit.SECONDS.toNanos(options.graceSeconds()),
             options.settleSeconds(),
             options.output().keep(),
-            options.output().prometheus());
+            options.output().prometheus(),
+            options.output().traces());
     Scoreboard board = new Scoreboard();
     boolean failed = false;
     List<Scenario> playable = new ArrayList<>();
@@ -183,6 +185,7 @@ public final class Lab {
     for (String command :
         List.of(
             "losetup",
+            "fsfreeze",
             "mkfs.ext4",
             "mkfs.xfs",
             "mount",

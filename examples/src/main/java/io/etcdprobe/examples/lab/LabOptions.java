@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param etcd the etcd program
  * @param next the etcd program that members are upgraded to, null if none is given
  * @param watch the watchdog's command
+ * @param sidecar the command for scenarios that need a sidecar
  * @param graceSeconds how long after its end a fault may still be named
  * @param settleSeconds how long members, watchdog and load run before the timeline begins; 0 for
  *     the usual time
@@ -32,6 +33,7 @@ public record LabOptions(
     Path etcd,
     @Nullable Path next,
     String watch,
+    String sidecar,
     int graceSeconds,
     int settleSeconds,
     PlayOutput output,
@@ -44,8 +46,10 @@ public record LabOptions(
    * @param json a file for all facts about every play
    * @param keep a directory for the watchdog's lines and the members' logs
    * @param prometheus the folder of a Prometheus that scrapes the members, for {@code keep}
+   * @param traces a directory for the trace and the ground truth of each run
    */
-  public record PlayOutput(@Nullable Path json, @Nullable Path keep, @Nullable Path prometheus) {}
+  public record PlayOutput(
+      @Nullable Path json, @Nullable Path keep, @Nullable Path prometheus, @Nullable Path traces) {}
 
   /**
    * Results of earlier plays, to evaluate instead of playing.
@@ -58,6 +62,7 @@ public record LabOptions(
   public record EarlierPlays(List<Path> tables, List<Path> explained, String probe) {}
 
   private static final int GRACE_SECONDS = 30;
+  private static final String SIDECAR = "examples/lab/sidecar-watch {endpoints} {access}";
   private static final String WATCH =
       "./etcd-probe watch --format json --endpoints {endpoints} {access}";
 
@@ -75,6 +80,8 @@ public record LabOptions(
     int settle = 0;
     Path json = null;
     Path keep = null;
+    Path traces = null;
+    String sidecar = SIDECAR;
     Path prometheus = null;
     boolean list = false;
     Path next = null;
@@ -115,6 +122,8 @@ public record LabOptions(
         case "--grace" -> grace = number(option, value, 0);
         case "--settle" -> settle = number(option, value, 1);
         case "--json" -> json = Path.of(value);
+        case "--traces" -> traces = directory(Path.of(value));
+        case "--sidecar" -> sidecar = value;
         case "--keep" -> keep = Path.of(value);
         case "--prometheus" ->
             prometheus = program(Path.of(value), "prometheus").resolveSibling("");
@@ -129,9 +138,10 @@ public record LabOptions(
         etcd,
         next,
         watch,
+        sidecar,
         grace,
         settle,
-        new PlayOutput(json, keep, prometheus),
+        new PlayOutput(json, keep, prometheus, traces),
         list,
         new EarlierPlays(List.copyOf(tables), List.copyOf(explained), probe));
   }

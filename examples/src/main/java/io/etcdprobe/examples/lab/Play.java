@@ -16,6 +16,7 @@ import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoring;
+import io.etcdprobe.examples.lab.trace.TraceCase;
 import io.etcdprobe.examples.process.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,8 @@ final class Play {
    * @param etcd the etcd program
    * @param next the etcd program that members are upgraded to
    * @param watch the watchdog's command, see {@link Watchdog}
+   * @param sidecar the command for scenarios that need a sidecar
+   * @param traces where the trace and the ground truth of each run are kept, or null
    * @param keep where the watchdog's lines and the members' logs are kept, or null
    * @param prometheus the folder of a Prometheus that scrapes the members meanwhile, or null
    */
@@ -68,10 +71,12 @@ final class Play {
       Path etcd,
       Path next,
       String watch,
+      String sidecar,
       long graceNanos,
       int settleSeconds,
       @Nullable Path keep,
-      @Nullable Path prometheus) {}
+      @Nullable Path prometheus,
+      @Nullable Path traces) {}
 
   Play(Scenario scenario, int number, Setting setting) {
     this.scenario = scenario;
@@ -89,8 +94,11 @@ final class Play {
       cluster.start();
       LeaderRecorder referee =
           cleanup.own(new LeaderRecorder(cluster.members(), cluster.credentials()));
+      Path trace = scratch.directory().resolve("trace");
       Watchdog watchdog =
-          cleanup.own(new Watchdog(setting.watch, cluster.access(), helpers, scratch.directory()));
+          cleanup.own(
+              new Watchdog(
+                  command(cluster, trace), cluster.access(), helpers, scratch.directory()));
       PrometheusScraper scraper = scraper(cleanup, cluster, helpers, scratch.directory());
       watchdog.awaitFirst(FIRST_WORD_WITHIN_SECONDS);
       awaitLeader(referee);
@@ -114,8 +122,23 @@ final class Play {
         notes.add("the watchdog ended before the play did");
       }
       keep(watchdog, cluster, scraper);
-      return result(begin, referee.history().changes(), watchdog, notes);
+      PlayResult result = result(begin, referee.history().changes(), watchdog, notes);
+      if (setting.traces != null) {
+        watchdog.close();
+        TraceCase.save(trace, scenario, result, setting.traces);
+      }
+      return result;
     }
+  }
+
+  /** Returns the watchdog's command, with the options that the scenario and the lab add. */
+  private String command(Cluster cluster, Path trace) throws IOException {
+    String command = setting.watch;
+    if (scenario.sidecar()) {
+      Path probed = Files.createDirectory(cluster.member("m1").disk().mount().resolve("probe"));
+      command = setting.sidecar + " --probe-dir '" + probed + "'";
+    }
+    return setting.traces == null ? command : command + " --trace '" + trace + "'";
   }
 
   private int settlingSeconds() {

@@ -54,8 +54,10 @@ class PlayIT {
             build.etcd(),
             build.etcd(),
             "sh " + talker + " " + line + " {endpoints}",
+            "",
             1_000_000_000L,
             0,
+            null,
             null,
             null);
 

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param webConfig file with the listener's TLS and users, or null
  * @param events where findings go
  * @param record where the watch keeps what it saw, or null for nowhere
+ * @param trace the file for a trace; null for none
  */
 public record OutputOptions(
     @Nullable ListenAddress listen,
     @Nullable Path webConfig,
     EventTarget events,
-    @Nullable Path record) {
+    @Nullable Path record,
+    @Nullable Path trace) {
 
   static final Setting<ListenAddress> LISTEN =
       Setting.ofFixed(
@@ -44,10 +46,23 @@ public record OutputOptions(
           null,
           "record the watch in FILE, for etcd-probe explain; FILE and FILE.1 take 16 MB at most");
 
-  static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, RECORD);
+  /** The file for a trace. */
+  public static final Setting<Path> TRACE =
+      Setting.ofFixed(
+          "trace",
+          ValueType.FILE,
+          null,
+          "record everything the rules see in FILE, for watch --replay; FILE and FILE.1 take 64 MB"
+              + " at most");
+
+  static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, RECORD, TRACE);
 
   static OutputOptions read(SettingReader reader) {
     return new OutputOptions(
-        reader.get(LISTEN), reader.get(WEB_CONFIG), reader.require(EVENTS), reader.get(RECORD));
+        reader.get(LISTEN),
+        reader.get(WEB_CONFIG),
+        reader.require(EVENTS),
+        reader.get(RECORD),
+        reader.get(TRACE));
   }
 }

@@ -3,9 +3,11 @@ package io.etcdprobe.cli.sidecar;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.fsync.host.ConnectionReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.watch.live.loop.LocalSource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,8 @@ final class LocalHost implements LocalSource, AutoCloseable {
   }
 
   @Override
-  public long longestOwnDelayNanos() {
-    return pauses.longestDelayNanos();
+  public List<ProbeDelay> probeDelays() {
+    return pauses.delays();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.log.WatchRecord;
+import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +77,17 @@ final class OutputTargets {
       LineSink.check(file);
     } catch (IOException refused) {
       throw new UsageException(key + ": " + refused.getMessage());
+    }
+  }
+
+  /** Starts a trace; returns null if no file is given. */
+  static @Nullable TraceWriter trace(@Nullable Path file, NoticeLog log) throws UsageException {
+    try {
+      return file == null
+          ? null
+          : TraceWriter.open(file, what -> log.write("trace", "trace: " + what));
+    } catch (IOException refused) {
+      throw new UsageException("trace: " + refused.getMessage());
     }
   }
 }

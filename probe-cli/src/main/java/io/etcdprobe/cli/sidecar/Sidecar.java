@@ -218,7 +218,7 @@ public final class Sidecar implements AutoCloseable {
     components.record().take(watched);
     components.keepHeatmap(report);
     logListener();
-    if (host.longestOwnDelayNanos() < SECOND_NANOS) {
+    if (pauses.longestDelayNanos() < SECOND_NANOS) {
       // After a long pause of our own, old answers may only look unanswered.
       cluster.logChanges(watched, log);
     }

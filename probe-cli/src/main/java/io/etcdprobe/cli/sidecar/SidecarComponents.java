@@ -17,6 +17,7 @@ import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.trace.TraceWriter;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Objects;
@@ -39,6 +40,7 @@ final class SidecarComponents implements AutoCloseable {
   private final EvaluationTimer timer;
   private final LocalHost host;
 
+  private final @Nullable TraceWriter trace;
   private SidecarOptions options;
   private LineSink events;
   private WatchRecord record;
@@ -69,6 +71,7 @@ final class SidecarComponents implements AutoCloseable {
     this.metrics = metrics;
     this.pauses = pauses;
     this.timer = timer;
+    trace = OutputTargets.trace(options.output().trace(), log);
     events = OutputTargets.events(options.output().events(), log);
     record = OutputTargets.record(options.output().record(), log);
     heatmapFile = new HeatmapFile(options.output().record());
@@ -270,6 +273,9 @@ final class SidecarComponents implements AutoCloseable {
   private WatchedCluster watch(SidecarOptions wanted) throws UsageException {
     WatchedCluster started = WatchedCluster.start(wanted.cluster(), host);
     started.watch().whenUnusual(timer::wake);
+    if (trace != null) {
+      started.watch().traceTo(trace::add);
+    }
     return started;
   }
 
@@ -335,5 +341,8 @@ final class SidecarComponents implements AutoCloseable {
     events.close();
     record.close();
     heatmapFile.close();
+    if (trace != null) {
+      trace.close();
+    }
   }
 }

@@ -34,6 +34,7 @@ import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -93,7 +94,8 @@ public final class WatchCommand extends ProbeCommand {
           ClusterOptions.NO_WRITES,
           ClusterOptions.NO_DISCOVER,
           ClusterOptions.NO_KEYS,
-          OutputOptions.RECORD);
+          OutputOptions.RECORD,
+          OutputOptions.TRACE);
 
   @Mixin private final AccessOptions access = new AccessOptions();
 
@@ -215,11 +217,15 @@ public final class WatchCommand extends ProbeCommand {
         ConnectionReader sockets = new ConnectionReader();
         LocalUsers users = new LocalUsers(options.endpoints().getFirst());
         WatchRecord kept = kept();
+        TraceWriter trace = trace();
         WatchOutput output = new WatchOutput(format, once, noColor, kept)) {
       options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
       try (Watch watch = Watch.start(options, sources::source, here ? sockets::read : null)) {
         if (!cluster.isOn(ClusterOptions.NO_KEYS)) {
           watch.nameKeys(sources::watchKeys, !once);
+        }
+        if (trace != null) {
+          watch.traceTo(trace::add);
         }
         WatchReport last = follow(watch, users, output);
         if (once) {
@@ -283,6 +289,17 @@ public final class WatchCommand extends ProbeCommand {
           record, what -> System.err.println("etcd-probe: --record: " + what));
     } catch (IOException refused) {
       throw new UsageException("--record: " + refused.getMessage());
+    }
+  }
+
+  private @Nullable TraceWriter trace() throws UsageException {
+    Path file = cluster.get(OutputOptions.TRACE);
+    try {
+      return file == null
+          ? null
+          : TraceWriter.open(file, what -> System.err.println("etcd-probe: --trace: " + what));
+    } catch (IOException refused) {
+      throw new UsageException("--trace: " + refused.getMessage());
     }
   }
 

@@ -4,7 +4,8 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
-import io.etcdprobe.core.watch.window.PeerPath;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.live.polling.PollingThreads;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
@@ -76,9 +77,9 @@ final class LocalSampler {
     return host.all();
   }
 
-  /** The member's paths to its peers at this time. */
-  List<PeerPath> paths(long now) {
-    return PeerPath.of(peers.all(), now);
+  /** Returns the latest readings of the member's connections, oldest first. */
+  List<ReadResult<PeerReading>> connections() {
+    return peers.all();
   }
 
   /** The report of the disk probe; null without one. */
@@ -86,9 +87,9 @@ final class LocalSampler {
     return machine == null ? null : machine.probe();
   }
 
-  /** The longest recent pause of this process, by the machine's own measurement; 0 without one. */
-  long longestOwnDelayNanos() {
-    return machine == null ? 0 : machine.longestOwnDelayNanos();
+  /** Returns the recent delays of this process; empty if the machine is not read. */
+  List<ProbeDelay> probeDelays() {
+    return machine == null ? List.of() : machine.probeDelays();
   }
 
   /** Whether there are enough readings of the connections to see a path that is cut. */

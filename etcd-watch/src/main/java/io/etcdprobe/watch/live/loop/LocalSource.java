@@ -4,6 +4,7 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,6 @@ public interface LocalSource {
   /** The low-rate probe's report. Never blocks. */
   DiskProbeReport probe();
 
-  /** The longest pause of this process in the last 15 s, nanoseconds. Never blocks. */
-  long longestOwnDelayNanos();
+  /** Returns the recent delays of this process, oldest first. Never blocks. */
+  List<ProbeDelay> probeDelays();
 }

@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.watch.live.keys.KeysOnDemand;
 import io.etcdprobe.watch.live.polling.PollingPolicy;
 import io.etcdprobe.watch.live.polling.PollingRounds;
@@ -22,8 +23,11 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +60,8 @@ public final class Watch implements AutoCloseable {
 
   /** What was judged last. */
   private @Nullable ClusterWindow judged;
+
+  private Consumer<WatchReadings> trace = readings -> {};
 
   /** Names keys in findings; null if nobody asked for that. */
   private @Nullable KeysOnDemand keys;
@@ -169,6 +175,13 @@ public final class Watch implements AutoCloseable {
     keys = new KeysOnDemand(clock, source, awaited);
   }
 
+  /**
+   * Passes the inputs of every later evaluation to a trace. Call it from the thread that judges.
+   */
+  public void traceTo(Consumer<WatchReadings> trace) {
+    this.trace = trace;
+  }
+
   /** The name of the member at the first endpoint; its address while the name is unknown. */
   public String localMember() {
     return members.first().displayName();
@@ -261,6 +274,10 @@ public final class Watch implements AutoCloseable {
     Instant wall = clock.instant();
     ClusterWindow window = window(now, wall);
     judged = window;
+    WatchReadings readings =
+        new WatchReadings(
+            window, members.listed(), members.unwatched(), leaders.term(), leaders.count());
+    trace.accept(readings);
     String first = options.endpoints().getFirst().toString();
     window.members().stream()
         .filter(member -> member.endpoint().equals(first))
@@ -317,7 +334,9 @@ public final class Watch implements AutoCloseable {
         members.alarms(now),
         options.otherwise(),
         leaders.changes(),
-        Math.max(sharedLimits.ownDelay().longest(now), local.longestOwnDelayNanos()),
+        Stream.concat(sharedLimits.ownDelay().recent(now).stream(), local.probeDelays().stream())
+            .sorted(Comparator.comparingLong(delay -> delay.endNanos() - now))
+            .toList(),
         wallClock.look(now, 1_000_000 * wall.toEpochMilli()));
   }
 
@@ -340,7 +359,7 @@ public final class Watch implements AutoCloseable {
         member.stalls.all(now),
         new MemberWindow.LocalReadings(
             here ? local.host() : List.of(),
-            here ? local.paths(now) : List.of(),
+            here ? local.connections() : List.of(),
             here ? local.probe() : null,
             member.start),
         member.sizes.all());

@@ -1,9 +1,11 @@
 package io.etcdprobe.watch.live.polling;
 
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class SchedulingDelay implements AutoCloseable {
 
   private static final long SLEEP_NANOS = 25_000_000;
-  private static final long REMEMBERED_NANOS = 15_000_000_000L;
-  private static final long WORTH_NANOS = 20_000_000;
 
-  private record Late(long endNanos, long nanos) {
-
-    long beginNanos() {
-      return endNanos - nanos;
-    }
-  }
-
-  private final Deque<Late> delays = new ArrayDeque<>();
+  private final Deque<ProbeDelay> delays = new ArrayDeque<>();
   private final SleepClock clock;
   private @Nullable Thread thread;
 
@@ -65,7 +58,7 @@ public final class SchedulingDelay implements AutoCloseable {
    * @param due when it should have woken, a nanoTime tick like {@code now}
    */
   void woke(long due, long now) {
-    if (now - due >= WORTH_NANOS) {
+    if (now - due >= ProbeDelay.SHORTEST_NANOS) {
       note(now, now - due);
     }
   }
@@ -73,35 +66,35 @@ public final class SchedulingDelay implements AutoCloseable {
   private synchronized void note(long now, long late) {
     forget(now);
     // After a pause a thousand threads wake late. The longest delay counts for all.
-    while (!delays.isEmpty() && delays.getLast().beginNanos() - (now - late) >= 0) {
+    while (!delays.isEmpty() && delays.getLast().startNanos() - (now - late) >= 0) {
       delays.removeLast();
     }
-    delays.addLast(new Late(now, late));
+    delays.addLast(new ProbeDelay(now, late));
   }
 
   private void forget(long now) {
-    while (!delays.isEmpty() && now - delays.getFirst().endNanos > REMEMBERED_NANOS) {
+    while (!delays.isEmpty() && now - delays.getFirst().endNanos() > ProbeDelay.KEPT_NANOS) {
       delays.removeFirst();
     }
   }
 
-  /** The longest delay that ended within the last 15 s, nanoseconds; 0 if no delay did. */
-  public synchronized long longest(long now) {
+  /** Returns the recent delays, oldest first. */
+  public synchronized List<ProbeDelay> recent(long now) {
     forget(now);
-    return delays.stream().mapToLong(Late::nanos).max().orElse(0);
+    return List.copyOf(delays);
   }
 
   /**
    * The longest pause within a period, nanoseconds. Includes one that has not ended yet, if the
    * separate thread runs.
    *
-   * @param from a nanoTime tick within the last 15 s, like {@code to}
+   * @param from a nanoTime tick within the last minute, like {@code to}
    */
   public synchronized long within(long from, long to) {
     long longest = thread == null ? 0 : Math.min(to - wakes, to - from);
-    for (Late delay : delays) {
-      long begin = Math.min(delay.nanos, delay.endNanos - from);
-      long end = Math.max(0, delay.endNanos - to);
+    for (ProbeDelay delay : delays) {
+      long begin = Math.min(delay.nanos(), delay.endNanos() - from);
+      long end = Math.max(0, delay.endNanos() - to);
       longest = Math.max(longest, begin - end);
     }
     return Math.max(0, longest);

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.polling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
 import org.junit.jupiter.api.Test;
 
@@ -14,25 +15,30 @@ class SchedulingDelayTest {
   private final SchedulingDelay delays = new SchedulingDelay(clock);
 
   @Test
-  void shouldTellTheLongestDelayOfTheLastQuarterOfAMinute() {
+  void keepsTheDelaysOfTheLastMinute() {
     delays.woke(0, 300 * MILLI);
     delays.woke(SECOND, SECOND + 100 * MILLI);
+    ProbeDelay second = new ProbeDelay(SECOND + 100 * MILLI, 100 * MILLI);
 
-    assertThat(delays.longest(2 * SECOND)).isEqualTo(300 * MILLI);
-    assertThat(delays.longest(15 * SECOND + 300 * MILLI)).isEqualTo(300 * MILLI);
-    assertThat(delays.longest(15 * SECOND + 301 * MILLI)).isEqualTo(100 * MILLI);
-    assertThat(delays.longest(17 * SECOND)).isZero();
+    assertThat(delays.recent(60 * SECOND + 300 * MILLI))
+        .containsExactly(new ProbeDelay(300 * MILLI, 300 * MILLI), second);
+    assertThat(delays.recent(60 * SECOND + 301 * MILLI)).containsExactly(second);
+    assertThat(delays.recent(62 * SECOND)).isEmpty();
+  }
+
+  private long longest(long now) {
+    return delays.recent(now).stream().mapToLong(ProbeDelay::nanos).max().orElse(0);
   }
 
   @Test
   void shouldNoticeThatTheWholeProcessStoodStill() {
     delays.start();
     clock.run(SECOND);
-    assertThat(delays.longest(clock.nanoTime())).isZero();
+    assertThat(longest(clock.nanoTime())).isZero();
 
     clock.standStill(3 * SECOND);
     clock.run(SECOND);
-    assertThat(delays.longest(clock.nanoTime())).isBetween(2975 * MILLI, 3 * SECOND);
+    assertThat(longest(clock.nanoTime())).isBetween(2975 * MILLI, 3 * SECOND);
     delays.close();
     clock.run(0);
   }
@@ -66,7 +72,7 @@ class SchedulingDelayTest {
     delays.woke(0, 19 * MILLI);
     delays.woke(SECOND, SECOND - 5 * MILLI);
 
-    assertThat(delays.longest(SECOND)).isZero();
+    assertThat(longest(SECOND)).isZero();
   }
 
   @Test
@@ -74,6 +80,6 @@ class SchedulingDelayTest {
     long due = Long.MAX_VALUE - 10 * MILLI;
     delays.woke(due, due + 50 * MILLI);
 
-    assertThat(delays.longest(due + SECOND)).isEqualTo(50 * MILLI);
+    assertThat(longest(due + SECOND)).isEqualTo(50 * MILLI);
   }
 }

@@ -89,6 +89,7 @@ public final class Scratch implements AutoCloseable {
                 .toList());
     Collections.reverse(mounts);
     for (String mount : mounts) {
+      Shell.tryRun("fsfreeze", "--unfreeze", mount);
       Shell.tryRun("umount", mount);
     }
     try (Stream<Path> files = Files.list(directory)) {

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = Fault.DiskRate.class, name = "disk-rate"),
   @JsonSubTypes.Type(value = Fault.SyncDelay.class, name = "sync-delay"),
   @JsonSubTypes.Type(value = Fault.SyncStall.class, name = "sync-stall"),
+  @JsonSubTypes.Type(value = Fault.Freeze.class, name = "freeze"),
   @JsonSubTypes.Type(value = Fault.FillDisk.class, name = "fill-disk"),
   @JsonSubTypes.Type(value = Fault.DiskNeighbour.class, name = "disk-neighbour"),
   @JsonSubTypes.Type(value = Fault.Pause.class, name = "pause"),
@@ -68,6 +69,9 @@ public sealed interface Fault {
 
   /** The process is stopped (SIGSTOP) and continued. */
   record Pause() implements Fault {}
+
+  /** The member's file system is frozen, so every write to it hangs, also those of a sidecar. */
+  record Freeze() implements Fault {}
 
   /** The process is killed (SIGKILL), and started again at the fault's end if it has one. */
   record Kill() implements Fault {}

@@ -5,6 +5,7 @@ import io.etcdprobe.examples.lab.cluster.Cluster;
 import io.etcdprobe.examples.lab.cluster.Group;
 import io.etcdprobe.examples.lab.cluster.Link;
 import io.etcdprobe.examples.lab.cluster.Member;
+import io.etcdprobe.examples.lab.cluster.Shell;
 import io.etcdprobe.examples.process.Cleanup;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -51,6 +52,10 @@ public final class Injector {
       case Fault.DiskRate slow -> diskRate(member, slow.mib());
       case Fault.SyncDelay delay -> syncDelay(member, delay);
       case Fault.SyncStall stall -> syncStall(member, stall.millis());
+      case Fault.Freeze freeze -> {
+        Shell.run("fsfreeze", "--freeze", member.disk().mount().toString());
+        yield () -> Shell.run("fsfreeze", "--unfreeze", member.disk().mount().toString());
+      }
       case Fault.FillDisk fill -> fillDisk(member, fill.leaveKib());
       case Fault.DiskNeighbour neighbour -> neighbour(member, neighbour.iops());
       case Fault.Pause pause -> {

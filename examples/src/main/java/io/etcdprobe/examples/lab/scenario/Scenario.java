@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param load the clients' load
  * @param seconds how long the cluster is watched
  * @param layout the members' URLs
+ * @param sidecar whether a sidecar beside m1, with a disk probe, watches instead of {@code watch}
  * @param databaseMib initial size of the database
  * @param etcd more arguments for each member
  * @param timeline the faults
@@ -29,6 +30,7 @@ public record Scenario(
     Load load,
     int seconds,
     Layout layout,
+    Boolean sidecar,
     Integer databaseMib,
     List<String> etcd,
     List<Step> timeline,
@@ -60,6 +62,7 @@ public record Scenario(
       Load load,
       int seconds,
       @Nullable Layout layout,
+      @Nullable Boolean sidecar,
       @Nullable Integer databaseMib,
       @Nullable List<String> etcd,
       @Nullable List<Step> timeline,
@@ -70,6 +73,7 @@ public record Scenario(
     this.load = load;
     this.seconds = seconds;
     this.layout = layout == null ? Layout.PLAIN : layout;
+    this.sidecar = Boolean.TRUE.equals(sidecar);
     this.databaseMib = databaseMib == null ? 0 : databaseMib;
     this.etcd = etcd == null ? List.of() : List.copyOf(etcd);
     this.timeline = timeline == null ? List.of() : List.copyOf(timeline);

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.noise;
 
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +41,18 @@ final class PauseLog {
       }
     }
     return longest;
+  }
+
+  /** Returns the pauses of at least this length that ended at this moment or later. */
+  synchronized List<ProbeDelay> since(long moment, long shortestNanos) {
+    List<ProbeDelay> pauses = new ArrayList<>();
+    for (long n = Math.max(0, count - starts.length); n < count; n++) {
+      int i = (int) (n % starts.length);
+      if (ends[i] - moment >= 0 && ends[i] - starts[i] >= shortestNanos) {
+        pauses.add(new ProbeDelay(ends[i], ends[i] - starts[i]));
+      }
+    }
+    return pauses;
   }
 
   /** The part of the time from {@code start} to {@code end} that the pauses cover, 0 to 1. */

@@ -1,9 +1,11 @@
 package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -162,6 +164,11 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
    */
   public long longestDelayNanos() {
     return hiccups.longestSince(System.nanoTime() - RECENT.toNanos());
+  }
+
+  /** Returns the recent delays of this process, oldest first. */
+  public List<ProbeDelay> delays() {
+    return hiccups.since(System.nanoTime() - ProbeDelay.KEPT_NANOS, ProbeDelay.SHORTEST_NANOS);
   }
 
   /** The number of garbage collections that stopped the process since it started. */

@@ -184,7 +184,8 @@ public final class AvailabilityFacts {
       if (peer.equals(member.id())) {
         continue;
       }
-      if (LinkHeartbeats.disconnected(member, peer) || LinkHeartbeats.silent(member, peer)) {
+      if (LinkHeartbeats.disconnected(member, peer)
+          || LinkHeartbeats.silent(member, peer, window)) {
         down.add(peer);
       } else if (each.getValue().state() != ServingState.DOWN) {
         expected++;

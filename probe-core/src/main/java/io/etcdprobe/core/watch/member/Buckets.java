@@ -1,6 +1,8 @@
 package io.etcdprobe.core.watch.member;
 
 import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A Prometheus histogram as it was read. The counts are cumulative: each counts the events that
@@ -224,6 +226,15 @@ public final class Buckets {
             : Math.clamp((count() - inBucket(slowest)) * usual, least, most);
     double share = (sum - others) / inBucket(slowest);
     return Math.min(bounds[slowest], Math.max(lower(slowest), share));
+  }
+
+  /** Returns the number of events in each bucket, including empty ones, by upper bound. */
+  public SortedMap<Double, Long> counts() {
+    SortedMap<Double, Long> counts = new TreeMap<>();
+    for (int i = 0; i < bounds.length; i++) {
+      counts.put(bounds[i], inBucket(i));
+    }
+    return counts;
   }
 
   private long inBucket(int i) {

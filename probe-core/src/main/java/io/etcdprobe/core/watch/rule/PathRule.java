@@ -96,7 +96,7 @@ final class PathRule implements Rule {
     List<Suspicion> suspicions = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       Map<Trouble, List<PeerPath>> troubles = new EnumMap<>(Trouble.class);
-      for (PeerPath path : member.local().paths()) {
+      for (PeerPath path : member.local().paths(cluster.nowNanos())) {
         troubles
             .computeIfAbsent(error(path, member, cluster), absent -> new ArrayList<>())
             .add(path);
@@ -113,7 +113,7 @@ final class PathRule implements Rule {
   /** The member itself if all its paths have the fault; else each peer. */
   private static List<Faulty> faulty(
       List<PeerPath> bad, MemberWindow member, ClusterWindow cluster) {
-    if (bad.size() == 1 || bad.size() < member.local().paths().size()) {
+    if (bad.size() == 1 || bad.size() < member.local().paths(cluster.nowNanos()).size()) {
       return bad.stream()
           .map(
               path -> {
@@ -165,7 +165,7 @@ final class PathRule implements Rule {
    */
   static boolean cutPending(MemberWindow member, ClusterWindow cluster) {
     for (MemberWindow local : cluster.members()) {
-      for (PeerPath path : local.local().paths()) {
+      for (PeerPath path : local.local().paths(cluster.nowNanos())) {
         if (path.peer().equals(member.id())
             && !path.stuck(UNANSWERED).isEmpty()
             && path.unacknowledgedNanos() >= UNANSWERED_NANOS
@@ -210,7 +210,7 @@ final class PathRule implements Rule {
    * nothing waits.
    */
   static boolean clear(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
-    List<PeerPath> paths = PeerPath.between(one, other);
+    List<PeerPath> paths = PeerPath.between(one, other, cluster);
     return !paths.isEmpty()
         && paths.stream()
             .allMatch(
@@ -223,8 +223,8 @@ final class PathRule implements Rule {
   }
 
   /** The kernel's round trip between two members, nanoseconds; 0 if unknown. */
-  static long roundTripNanos(MemberWindow one, MemberWindow other) {
-    return PeerPath.between(one, other).stream()
+  static long roundTripNanos(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
+    return PeerPath.between(one, other, cluster).stream()
         .mapToLong(PeerPath::roundTripNanos)
         .max()
         .orElse(0);

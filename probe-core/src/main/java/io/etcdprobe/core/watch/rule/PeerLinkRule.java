@@ -57,10 +57,11 @@ final class PeerLinkRule implements Rule {
     return cluster.members().stream()
         .anyMatch(
             member ->
-                member.local().paths().stream()
+                member.local().paths(cluster.nowNanos()).stream()
                     .anyMatch(
                         path ->
-                            !path.open().isEmpty() && LinkHeartbeats.silent(member, path.peer())));
+                            !path.open().isEmpty()
+                                && LinkHeartbeats.silent(member, path.peer(), cluster)));
   }
 
   private static boolean lacksLink(MemberWindow member, ClusterWindow cluster) {

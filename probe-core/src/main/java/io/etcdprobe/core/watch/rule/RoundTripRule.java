@@ -70,7 +70,7 @@ final class RoundTripRule implements Rule {
           continue;
         }
         if (!connected(member, other, cluster)
-            || PathRule.roundTripNanos(member, other) > 0
+            || PathRule.roundTripNanos(member, other, cluster) > 0
             || !staySlow(member, other.id(), limit, cluster)
             || healed(member, other, cluster)) {
           continue;

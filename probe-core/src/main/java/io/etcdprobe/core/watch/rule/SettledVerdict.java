@@ -62,7 +62,8 @@ public final class SettledVerdict {
                         && quickDisk(member, cluster)
                         && !stallsOften(member, cluster)
                         && !LoadRule.anyFailed(member, cluster)
-                        && member.local().paths().stream().allMatch(SettledVerdict::lossless));
+                        && member.local().paths(cluster.nowNanos()).stream()
+                            .allMatch(SettledVerdict::lossless));
   }
 
   private static boolean answered(MemberWindow member, boolean written) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param alarms raised alarms
  * @param otherwise the timing of members that do not show their own
  * @param leaderChangesNanos when the leader changed, monotonic, oldest first
- * @param ownDelayNanos the longest recent pause of the prober itself
+ * @param probeDelays the recent delays of the probe itself, oldest first
  * @param clockStepNanos how far the prober's wall clock jumped lately, 0 if it did not
  */
 public record ClusterWindow(
@@ -33,7 +33,7 @@ public record ClusterWindow(
     List<Alarm> alarms,
     MemberTiming otherwise,
     List<Long> leaderChangesNanos,
-    long ownDelayNanos,
+    List<ProbeDelay> probeDelays,
     long clockStepNanos) {
 
   /** Whether another member could take the leadership from a leader. */
@@ -50,7 +50,17 @@ public record ClusterWindow(
   public ClusterWindow {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
+    probeDelays = List.copyOf(probeDelays);
     leaderChangesNanos = List.copyOf(leaderChangesNanos);
+  }
+
+  /** Returns the longest delay of the probe in the last 15 seconds, in nanoseconds. */
+  public long ownDelayNanos() {
+    return probeDelays.stream()
+        .filter(delay -> nowNanos - delay.endNanos() <= 15 * Lookback.SECOND)
+        .mapToLong(ProbeDelay::nanos)
+        .max()
+        .orElse(0);
   }
 
   /** How many members vote, as far as is known: see {@link Membership}. */

@@ -113,8 +113,8 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
    * Returns whether the kernel on the member's machine has received nothing from a peer for longer
    * than the time between two heartbeats. Always false for a member on another machine.
    */
-  public static boolean silent(MemberWindow member, String peerId) {
-    return member.local().paths().stream()
+  public static boolean silent(MemberWindow member, String peerId, ClusterWindow cluster) {
+    return member.local().paths(cluster.nowNanos()).stream()
         .anyMatch(path -> path.peer().equals(peerId) && path.silentNanos() > 1.5 * PERIOD_NANOS);
   }
 }

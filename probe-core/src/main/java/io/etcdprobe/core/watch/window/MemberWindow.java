@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,20 +75,25 @@ public record MemberWindow(
    * What can be read only on the member's machine.
    *
    * @param host readings of its machine, for the local member only
-   * @param paths its paths to its peers by the kernel's figures, for the local member only
+   * @param connections the kernel's counters of its peer connections, for the local member only
    * @param probe the low-rate probe's report on its volume, for the local member only, else null
    * @param start its start options, for the local member only, else null
    */
   public record LocalReadings(
       List<ReadResult<HostReading>> host,
-      List<PeerPath> paths,
+      List<ReadResult<PeerReading>> connections,
       @Nullable DiskProbeReport probe,
       @Nullable FlagsReading start) {
 
     /** Copies the lists. */
     public LocalReadings {
       host = List.copyOf(host);
-      paths = List.copyOf(paths);
+      connections = List.copyOf(connections);
+    }
+
+    /** Returns the paths to the member's peers at this time. */
+    public List<PeerPath> paths(long nowNanos) {
+      return PeerPath.of(connections, nowNanos);
     }
   }
 

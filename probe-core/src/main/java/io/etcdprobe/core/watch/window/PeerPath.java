@@ -98,10 +98,15 @@ public record PeerPath(
   }
 
   /** The path between two members, if one of them is local and its figures are available. */
-  public static List<PeerPath> between(MemberWindow one, MemberWindow other) {
+  public static List<PeerPath> between(
+      MemberWindow one, MemberWindow other, ClusterWindow cluster) {
     List<PeerPath> found = new ArrayList<>();
-    one.local().paths().stream().filter(path -> path.peer.equals(other.id())).forEach(found::add);
-    other.local().paths().stream().filter(path -> path.peer.equals(one.id())).forEach(found::add);
+    one.local().paths(cluster.nowNanos()).stream()
+        .filter(path -> path.peer.equals(other.id()))
+        .forEach(found::add);
+    other.local().paths(cluster.nowNanos()).stream()
+        .filter(path -> path.peer.equals(one.id()))
+        .forEach(found::add);
     return found;
   }
 
@@ -137,7 +142,7 @@ public record PeerPath(
   public static boolean endedLately(MemberWindow member, ClusterWindow cluster) {
     return cluster.members().stream()
         .filter(other -> !other.is(member))
-        .flatMap(other -> other.local().paths().stream())
+        .flatMap(other -> other.local().paths(cluster.nowNanos()).stream())
         .anyMatch(path -> path.peer.equals(member.id()) && path.ended());
   }
 

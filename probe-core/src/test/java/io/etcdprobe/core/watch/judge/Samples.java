@@ -19,7 +19,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
-import io.etcdprobe.core.watch.window.PeerPath;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -541,7 +541,7 @@ public final class Samples {
         List.of(),
         new MemberWindow.CanaryResults(puts, linearizable, serializable),
         stalls,
-        new MemberWindow.LocalReadings(host, PeerPath.of(peers, now), probe, null),
+        new MemberWindow.LocalReadings(host, peers, probe, null),
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
   }
 
@@ -569,13 +569,15 @@ public final class Samples {
         alarms,
         MemberTiming.given(ElectionTiming.DEFAULT),
         changes,
-        0,
+        List.of(),
         0);
   }
 
   /** The same cluster, with a prober that stood still itself. */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos) {
-    return RecordBuilder.from(cluster).with("ownDelayNanos", nanos).build();
+    return RecordBuilder.from(cluster)
+        .with("probeDelays", List.of(new ProbeDelay(cluster.nowNanos(), nanos)))
+        .build();
   }
 
   /** The same cluster, if nobody may list its members. */

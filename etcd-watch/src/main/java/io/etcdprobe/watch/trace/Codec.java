@@ -1,0 +1,77 @@
+package io.etcdprobe.watch.trace;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.watch.member.ReadResult;
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a value as JSON that holds only its differences from the previous value, and reads it
+ * back. Numbers are written as the amount by which they changed. {@code docs/traces.md} has the
+ * format.
+ */
+interface Codec {
+
+  /** Writes the differences. Without a previous value, writes everything. */
+  void write(JsonGenerator out, @Nullable Object previous, Object value) throws IOException;
+
+  /** Reads the value that starts at the current token. */
+  Object read(JsonParser in, @Nullable Object previous) throws IOException;
+
+  /** Returns the value of a field that was added after a trace was recorded. */
+  default @Nullable Object missing() {
+    return null;
+  }
+
+  /** Writes a value that may be null. */
+  default void writeOrNull(JsonGenerator out, @Nullable Object previous, @Nullable Object value)
+      throws IOException {
+    if (value == null) {
+      out.writeNull();
+    } else {
+      write(out, previous, value);
+    }
+  }
+
+  /** Reads a value that may be null. */
+  default @Nullable Object readOrNull(JsonParser in, @Nullable Object previous) throws IOException {
+    return in.hasToken(JsonToken.VALUE_NULL) ? null : read(in, previous);
+  }
+
+  /**
+   * Returns the codec of a type.
+   *
+   * @param nanos whether its longs are nanoseconds, which are rounded down to microseconds
+   * @throws IllegalArgumentException if a trace cannot hold the type
+   */
+  static Codec of(Type type, boolean nanos) {
+    if (type instanceof ParameterizedType generic) {
+      Type[] arguments = generic.getActualTypeArguments();
+      Codec element = of(arguments[arguments.length - 1], nanos);
+      if (generic.getRawType() == List.class) {
+        return new ListCodec(element);
+      } else if (generic.getRawType() == Map.class && arguments[0] == String.class) {
+        return new MapCodec(element);
+      } else if (generic.getRawType() == ReadResult.class) {
+        return new ReadResultCodec(element);
+      }
+    } else if (type instanceof Class<?> plain) {
+      return plain.isRecord() ? new RecordCodec(plain) : ValueCodecs.of(plain, nanos);
+    }
+    throw new IllegalArgumentException("a trace cannot hold a " + type);
+  }
+
+  /** Fails unless the parser is at this token. */
+  static void expect(JsonParser in, JsonToken token) throws IOException {
+    if (!in.hasToken(token)) {
+      throw new JsonParseException(in, "expected " + token + ", found " + in.currentToken());
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.etcdprobe.watch.trace;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a record as an object with the components that changed. */
+final class RecordCodec implements Codec {
+
+  private record Component(String key, Method accessor, Codec codec) {
+
+    @Nullable Object of(Object record) {
+      try {
+        return accessor.invoke(record);
+      } catch (ReflectiveOperationException inaccessible) {
+        throw new IllegalStateException(inaccessible);
+      }
+    }
+  }
+
+  private final List<Component> components = new ArrayList<>();
+  private final Map<String, Integer> positions = new HashMap<>();
+  private final Constructor<?> constructor;
+
+  RecordCodec(Class<?> type) {
+    RecordComponent[] declared = type.getRecordComponents();
+    for (RecordComponent component : declared) {
+      String key =
+          component.getName().replaceFirst("Nanos$", "Micros").replaceFirst("^nanos$", "micros");
+      Codec codec = Codec.of(component.getGenericType(), !key.equals(component.getName()));
+      positions.put(key, components.size());
+      components.add(new Component(key, component.getAccessor(), codec));
+    }
+    try {
+      constructor =
+          type.getDeclaredConstructor(
+              Arrays.stream(declared).map(RecordComponent::getType).toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @Override
+  public void write(JsonGenerator out, @Nullable Object previous, Object value) throws IOException {
+    out.writeStartObject();
+    for (Component component : components) {
+      Object before = previous == null ? null : component.of(previous);
+      Object now = component.of(value);
+      if (!Objects.equals(previous == null ? component.codec.missing() : before, now)) {
+        out.writeFieldName(component.key);
+        component.codec.writeOrNull(out, before, now);
+      }
+    }
+    out.writeEndObject();
+  }
+
+  @Override
+  public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+    Codec.expect(in, JsonToken.START_OBJECT);
+    @Nullable Object[] values = new Object[components.size()];
+    for (int i = 0; i < values.length; i++) {
+      Component component = components.get(i);
+      values[i] = previous == null ? component.codec.missing() : component.of(previous);
+    }
+    for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
+      Integer position = positions.get(key);
+      if (position == null) {
+        throw new UnknownFieldException(key);
+      }
+      in.nextToken();
+      values[position] = components.get(position).codec.readOrNull(in, values[position]);
+    }
+    try {
+      return constructor.newInstance(values);
+    } catch (ReflectiveOperationException | IllegalArgumentException invalid) {
+      throw new JsonParseException(
+          in, "invalid " + constructor.getDeclaringClass().getSimpleName(), invalid);
+    }
+  }
+
+  /** The trace has a field that this version does not know. */
+  static final class UnknownFieldException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    UnknownFieldException(String key) {
+      super(key);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.etcdprobe.watch.trace;
+
+import com.fasterxml.jackson.core.JsonParser;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+import org.tukaani.xz.XZInputStream;
+
+/** Reads a trace, which may be compressed with gzip or xz. */
+public final class TraceReader implements AutoCloseable {
+
+  /** What the default level of xz needs to decompress, in KiB (xz(1)). */
+  private static final int XZ_KIB = 9 << 10;
+
+  private final Path file;
+  private final JsonParser in;
+  private @Nullable WatchReadings previous;
+  private int evaluations;
+
+  private TraceReader(Path file, JsonParser in) {
+    this.file = file;
+    this.in = in;
+  }
+
+  /**
+   * Opens a trace.
+   *
+   * @throws IOException if the file is unreadable, not a trace or too new, with a line for the user
+   */
+  public static TraceReader open(Path file) throws IOException {
+    InputStream raw = InputStream.nullInputStream();
+    try {
+      raw = Files.newInputStream(file);
+      InputStream text = decompressed(new BufferedInputStream(raw));
+      checkHeader(text);
+      return new TraceReader(file, TraceEncoder.JSON.createParser(text));
+    } catch (IOException failed) {
+      raw.close();
+      String reason =
+          failed instanceof EOFException
+              ? "it is truncated. Copy it again"
+              : TraceWriter.reason(failed);
+      throw new IOException("cannot replay " + file + ": " + reason, failed);
+    }
+  }
+
+  private static InputStream decompressed(BufferedInputStream in) throws IOException {
+    in.mark(2);
+    int magic = in.read() << 8 | in.read();
+    in.reset();
+    return switch (magic) {
+      case 0x1f8b -> new GZIPInputStream(in);
+      case 0xfd37 -> new XZInputStream(in, XZ_KIB);
+      default -> in;
+    };
+  }
+
+  private static void checkHeader(InputStream in) throws IOException {
+    String expected = TraceEncoder.MAGIC + TraceEncoder.VERSION + "\n";
+    String header = new String(in.readNBytes(expected.length()), StandardCharsets.UTF_8);
+    if (!header.startsWith(TraceEncoder.MAGIC)) {
+      throw new IOException("it is not a trace. Record one with: etcd-probe watch --trace FILE");
+    }
+    if (!header.equals(expected)) {
+      throw expected.startsWith(header)
+          ? new EOFException()
+          : new IOException("a newer etcd-probe recorded it. Replay it with that version");
+    }
+  }
+
+  /**
+   * Returns the inputs of the next evaluation, or null after the last one.
+   *
+   * @throws IOException if the rest cannot be read, with a line for the user
+   */
+  public @Nullable WatchReadings next() throws IOException {
+    try {
+      if (in.nextToken() == null) {
+        if (previous == null) {
+          throw new EOFException();
+        }
+        return null;
+      }
+      previous = (WatchReadings) TraceEncoder.READINGS.read(in, previous);
+      evaluations++;
+      return previous;
+    } catch (RecordCodec.UnknownFieldException unknown) {
+      throw new IOException(
+          "cannot replay " + file + ": a newer etcd-probe recorded it. Replay it with that version",
+          unknown);
+    } catch (IOException | RuntimeException damaged) {
+      // A runtime exception is an index out of range or a value that a record refuses.
+      throw new IOException(
+          "%s is truncated or damaged in line %d. Only the %d evaluations before it can be replayed"
+              .formatted(file, evaluations + 2, evaluations),
+          damaged);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

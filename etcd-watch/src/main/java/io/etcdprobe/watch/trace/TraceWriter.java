@@ -1,0 +1,183 @@
+package io.etcdprobe.watch.trace;
+
+import io.etcdprobe.core.watch.window.WatchReadings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Records readings in a file. A thread of its own writes, so a hanging disk never delays the watch.
+ * After a write error the trace stops and the watch goes on.
+ *
+ * <p>A full file, or the trace of an earlier run, is renamed to FILE.1. Each file can be replayed
+ * on its own. A file that is not a trace is never replaced.
+ */
+public final class TraceWriter implements AutoCloseable {
+
+  /** The size at which a new file begins. */
+  private static final long FILE_BYTES = 32_000_000;
+
+  /**
+   * Evaluations that wait for the disk. Further ones are skipped, which loses little, because each
+   * holds the readings of the last minute.
+   */
+  private static final int QUEUED = 120;
+
+  private static final Duration FLUSH = Duration.ofMillis(500);
+
+  private final Path file;
+  private final long fileBytes;
+  private final Consumer<String> notices;
+  private final ThreadPoolExecutor thread =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(QUEUED),
+          Thread.ofPlatform().daemon().name("trace").factory(),
+          new ThreadPoolExecutor.DiscardPolicy()) {
+        @Override
+        protected void terminated() {
+          closeFile();
+        }
+      };
+  private FileChannel channel;
+  private TraceEncoder encoder = new TraceEncoder();
+
+  TraceWriter(Path file, long fileBytes, Consumer<String> notices) throws IOException {
+    this.file = file;
+    this.fileBytes = fileBytes;
+    this.notices = notices;
+    this.channel = begin(file);
+  }
+
+  /**
+   * Starts a trace.
+   *
+   * @param notices receives one message if the trace stops
+   * @throws IOException if the file cannot be created, with a message for the user
+   */
+  public static TraceWriter open(Path file, Consumer<String> notices) throws IOException {
+    try {
+      return new TraceWriter(file, FILE_BYTES, notices);
+    } catch (IOException failed) {
+      throw new IOException("cannot write " + file + ": " + reason(failed), failed);
+    }
+  }
+
+  /** Records one evaluation. Never blocks. */
+  public void add(WatchReadings readings) {
+    thread.execute(() -> write(readings));
+  }
+
+  private void write(WatchReadings readings) {
+    if (!channel.isOpen()) {
+      return;
+    }
+    try {
+      if (channel.position() >= fileBytes) {
+        channel.close();
+        channel = begin(file);
+        encoder = new TraceEncoder();
+      }
+      append(ByteBuffer.wrap(encoder.encode(readings)));
+    } catch (IOException failed) {
+      closeFile();
+      notices.accept("stopped writing " + file + ": " + reason(failed) + ". The watch continues.");
+    }
+  }
+
+  /** Appends a line. Removes a partly written one, so that the trace can still be replayed. */
+  private void append(ByteBuffer line) throws IOException {
+    long complete = channel.position();
+    try {
+      while (line.hasRemaining()) {
+        channel.write(line);
+      }
+    } catch (IOException failed) {
+      channel.truncate(complete);
+      throw failed;
+    }
+  }
+
+  private static FileChannel begin(Path file) throws IOException {
+    if (holdsTrace(file)) {
+      Path older = file.resolveSibling(file.getFileName() + ".1");
+      if (holdsTrace(older)) {
+        Files.delete(older);
+      }
+      Files.move(file, older);
+    }
+    return FileChannel.open(
+        file,
+        Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+  }
+
+  /**
+   * Returns true for a trace, and false for a missing or empty file.
+   *
+   * @throws IOException for anything else
+   */
+  private static boolean holdsTrace(Path file) throws IOException {
+    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+        String start =
+            new String(in.readNBytes(TraceEncoder.MAGIC.length()), StandardCharsets.UTF_8);
+        if (start.isEmpty() || start.equals(TraceEncoder.MAGIC)) {
+          return !start.isEmpty();
+        }
+      }
+    }
+    throw new IOException(file.getFileName() + " exists and is not a trace. Choose another name");
+  }
+
+  /** Returns the cause of an I/O error without the file name. */
+  static String reason(IOException failed) {
+    return switch (failed) {
+      case NoSuchFileException _ -> "no such file or directory";
+      case AccessDeniedException _ -> "permission denied";
+      case FileSystemException other when other.getReason() != null -> other.getReason();
+      default -> String.valueOf(failed.getMessage());
+    };
+  }
+
+  private void closeFile() {
+    try {
+      channel.close();
+    } catch (IOException ignored) {
+      // Nothing is buffered.
+    }
+  }
+
+  /** Writes what is queued, for at most half a second. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      thread.awaitTermination(FLUSH.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,202 @@
+package io.etcdprobe.watch.trace;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.watch.member.Buckets;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Codecs of numbers, text and the few classes of readings that are not records. */
+final class ValueCodecs {
+
+  /** A histogram of etcd's, with the number of events in each bucket by its upper bound. */
+  record Histogram(Map<String, Long> buckets, double sum) {
+
+    static Histogram of(Buckets histogram) {
+      Map<String, Long> buckets = new HashMap<>();
+      histogram.counts().forEach((bound, count) -> buckets.put(bound.toString(), count));
+      return new Histogram(buckets, histogram.sum());
+    }
+
+    Buckets restore() {
+      SortedMap<Double, Long> sorted = new TreeMap<>();
+      buckets.forEach((bound, count) -> sorted.put(Double.valueOf(bound), count));
+      long[] cumulative = sorted.values().stream().mapToLong(Long::longValue).toArray();
+      Arrays.parallelPrefix(cumulative, Long::sum);
+      return Buckets.of(
+          sorted.keySet().stream().mapToDouble(Double::doubleValue).toArray(), cumulative, sum);
+    }
+  }
+
+  private ValueCodecs() {}
+
+  /** Returns the codec of a class; see {@link Codec#of}. */
+  static Codec of(Class<?> type, boolean nanos) {
+    Codec whole = new Whole(1, null);
+    if (type == long.class || type == Long.class) {
+      return new Whole(nanos ? 1000 : 1, type.isPrimitive() ? Long.valueOf(0) : null);
+    } else if (type == int.class) {
+      return new Converted<>(Integer.class, Integer::longValue, Long::intValue, whole, 0);
+    } else if (type == double.class || type == Double.class) {
+      return new Decimal(type.isPrimitive() ? Double.valueOf(0) : null);
+    } else if (type == boolean.class) {
+      return new Flag();
+    } else if (type == String.class) {
+      return new Text();
+    } else if (type.isEnum()) {
+      return constants(type);
+    } else if (type == Duration.class) {
+      return new Converted<>(Duration.class, Duration::toMillis, Duration::ofMillis, whole, null);
+    } else if (type == Instant.class) {
+      return new Converted<>(
+          Instant.class,
+          time -> ChronoUnit.MICROS.between(Instant.EPOCH, time),
+          micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS),
+          whole,
+          null);
+    } else if (type == Buckets.class) {
+      return new Converted<>(
+          Buckets.class, Histogram::of, Histogram::restore, new RecordCodec(Histogram.class), null);
+    } else if (type == LatencyProfile.class) {
+      return new Converted<>(
+          LatencyProfile.class, LatencyProfile::encoded, LatencyProfile::decode, new Text(), null);
+    }
+    throw new IllegalArgumentException("a trace cannot hold a " + type);
+  }
+
+  private static <E> Codec constants(Class<E> type) {
+    Function<E, String> name = constant -> ((Enum<?>) constant).name();
+    Function<String, E> constant =
+        text ->
+            Arrays.stream(type.getEnumConstants())
+                .filter(each -> name.apply(each).equals(text))
+                .findFirst()
+                .orElseThrow();
+    return new Converted<>(type, name, constant, new Text(), null);
+  }
+
+  /** Stores a value as another type. */
+  private record Converted<T, S>(
+      Class<T> type,
+      Function<T, S> store,
+      Function<S, T> restore,
+      Codec stored,
+      @Nullable Object missing)
+      implements Codec {
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      stored.write(out, storedOrNull(previous), store.apply(type.cast(value)));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The stored codec reads the type that it was given.
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      return restore.apply((S) stored.read(in, storedOrNull(previous)));
+    }
+
+    private @Nullable Object storedOrNull(@Nullable Object value) {
+      return value == null ? null : store.apply(type.cast(value));
+    }
+  }
+
+  /** Writes the change of a long, rounded down to a unit. */
+  private record Whole(long unit, @Nullable Object missing) implements Codec {
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      out.writeNumber(units(value) - units(previous));
+    }
+
+    @Override
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      return unit * (units(previous) + in.getLongValue());
+    }
+
+    private long units(@Nullable Object value) {
+      return value == null ? 0 : Math.floorDiv((Long) value, unit);
+    }
+  }
+
+  /** Writes the change of a double, to six decimal places. Infinity and NaN are text. */
+  private record Decimal(@Nullable Object missing) implements Codec {
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      if (Double.isFinite((Double) value)) {
+        out.writeNumber(
+            rounded(value).subtract(rounded(previous)).stripTrailingZeros().toPlainString());
+      } else {
+        out.writeString(value.toString());
+      }
+    }
+
+    @Override
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      return in.hasToken(JsonToken.VALUE_STRING)
+          ? Double.parseDouble(in.getText())
+          : rounded(previous).add(rounded(in.getDoubleValue())).doubleValue();
+    }
+
+    private static BigDecimal rounded(@Nullable Object value) {
+      return value instanceof Double number && Double.isFinite(number)
+          ? BigDecimal.valueOf(number).setScale(6, RoundingMode.HALF_EVEN)
+          : BigDecimal.ZERO;
+    }
+  }
+
+  private record Flag() implements Codec {
+
+    @Override
+    public Object missing() {
+      return false;
+    }
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      out.writeBoolean((Boolean) value);
+    }
+
+    @Override
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      return in.getBooleanValue();
+    }
+  }
+
+  private record Text() implements Codec {
+
+    @Override
+    public Object missing() {
+      return "";
+    }
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      out.writeString((String) value);
+    }
+
+    @Override
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      Codec.expect(in, JsonToken.VALUE_STRING);
+      return in.getText();
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package io.etcdprobe.core.watch.window;
+
+/**
+ * A period in which the probe itself did not run, measured by a thread that woke up late.
+ *
+ * @param endNanos when the thread ran again, monotonic
+ * @param nanos how late it was
+ */
+public record ProbeDelay(long endNanos, long nanos) {
+
+  /** Shorter delays are ordinary scheduling, and are not kept. */
+  public static final long SHORTEST_NANOS = 20_000_000;
+
+  /** How long a delay is kept. */
+  public static final long KEPT_NANOS = 60_000_000_000L;
+
+  /** Returns when the thread should have run, monotonic. */
+  public long startNanos() {
+    return endNanos - nanos;
+  }
+}

@@ -1,0 +1,28 @@
+package io.etcdprobe.core.watch.window;
+
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import java.util.List;
+
+/**
+ * All inputs of one evaluation. A trace is a sequence of these.
+ *
+ * @param window the recent readings, which the rules see
+ * @param listed the members as the cluster lists them; empty if not known yet
+ * @param unwatched the parts of the cluster that are not watched, each with the reason
+ * @param term the latest Raft term, 0 if none was seen
+ * @param leaderChanges the number of leader changes since the watch began
+ */
+public record WatchReadings(
+    ClusterWindow window,
+    List<MemberInfo> listed,
+    List<UnwatchedMember> unwatched,
+    long term,
+    long leaderChanges) {
+
+  /** Copies the lists. */
+  public WatchReadings {
+    listed = List.copyOf(listed);
+    unwatched = List.copyOf(unwatched);
+  }
+}
