@@ -12,9 +12,15 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.etcdprobe.core.watch.fact.ProbeLateness;
+import io.etcdprobe.core.watch.judge.Rules;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -122,16 +128,15 @@ class LayersTest {
               "top reads a running member and redraws the terminal as watch does"),
           new Allowed(
               Feature.ATTRIBUTION,
-              List.of("core.watch.sidecar", "core.watch.window"),
-              "attribution uses the host readings, the quota forecast and the number formats"),
+              List.of(
+                  "core.watch.sidecar",
+                  "core.watch.window.DatabaseSize",
+                  "core.watch.fact.QuotaForecast"),
+              "attribution uses the host readings and the quota forecast"),
           new Allowed(
               Feature.EXPLAIN,
               List.of("core.attribution"),
               "explain groups slow requests by key and reads the processes that a sidecar logged"),
-          new Allowed(
-              Feature.EXPLAIN,
-              List.of("core.watch.window"),
-              "explain uses the same number formats and snapshot flush time as watch"),
           new Allowed(
               Feature.PREFLIGHT,
               List.of(
@@ -278,13 +283,55 @@ class LayersTest {
   }
 
   @Test
-  void factsDoNotUseRulesAndRulesDoNotUseTheJudge() {
-    forbid(
-            "io.etcdprobe.core.watch.window..",
-            "io.etcdprobe.core.watch.rule..",
-            "io.etcdprobe.core.watch.judge..")
+  void theWatchEngineFlowsFromReadingsToFindings() {
+    List<String> stages =
+        Stream.of("window", "fact", "rule", "judge")
+            .map(stage -> ROOT + "core.watch." + stage + "..")
+            .toList();
+    for (int i = 1; i < stages.size(); i++) {
+      forbid(stages.get(i - 1), stages.subList(i, stages.size()).toArray(String[]::new))
+          .check(CLASSES);
+    }
+  }
+
+  @Test
+  void noRuleUsesAnotherRule() {
+    List<JavaClass> rules =
+        CLASSES.stream()
+            .filter(type -> type.isAssignableTo(Rule.class) && !type.isInterface())
+            .toList();
+
+    assertThat(rules)
+        .extracting(JavaClass::getName)
+        .containsExactlyInAnyOrderElementsOf(
+            Rules.ALL.stream().map(rule -> rule.getClass().getName()).toList());
+    for (JavaClass rule : rules) {
+      // The compiler inlines constants, so their use would not show below.
+      assertThat(rule.getFields())
+          .as(rule.getSimpleName())
+          .allMatch(field -> field.getModifiers().contains(JavaModifier.PRIVATE));
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(rule.reflect(), Rules.class)
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(rule.reflect())
+          .because("what two rules share belongs in Facts")
+          .check(CLASSES);
+    }
+  }
+
+  @Test
+  void onlyProbeLatenessDecidesWhetherTheProbeWasLate() {
+    noClasses()
+        .that()
+        .resideInAPackage(ROOT + "core..")
+        .and()
+        .doNotBelongToAnyOf(ProbeLateness.class, ClusterWindow.class, ProbeDelay.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(ProbeDelay.class)
         .check(CLASSES);
-    forbid("io.etcdprobe.core.watch.rule..", "io.etcdprobe.core.watch.judge..").check(CLASSES);
   }
 
   @ParameterizedTest

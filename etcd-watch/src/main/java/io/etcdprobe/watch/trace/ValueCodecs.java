@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.watch.member.Buckets;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -17,18 +18,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /** Codecs of numbers, text and the few classes of readings that are not records. */
 final class ValueCodecs {
 
   /** A histogram of etcd's, with the number of events in each bucket by its upper bound. */
-  record Histogram(Map<String, Long> buckets, double sum) {
+  record BucketCounts(Map<String, Long> buckets, double sum) {
 
-    static Histogram of(Buckets histogram) {
+    static BucketCounts of(Buckets histogram) {
       Map<String, Long> buckets = new HashMap<>();
       histogram.counts().forEach((bound, count) -> buckets.put(bound.toString(), count));
-      return new Histogram(buckets, histogram.sum());
+      return new BucketCounts(buckets, histogram.sum());
     }
 
     Buckets restore() {
@@ -69,12 +71,39 @@ final class ValueCodecs {
           null);
     } else if (type == Buckets.class) {
       return new Converted<>(
-          Buckets.class, Histogram::of, Histogram::restore, new RecordCodec(Histogram.class), null);
+          Buckets.class,
+          BucketCounts::of,
+          BucketCounts::restore,
+          new RecordCodec(BucketCounts.class),
+          null);
     } else if (type == LatencyProfile.class) {
       return new Converted<>(
-          LatencyProfile.class, LatencyProfile::encoded, LatencyProfile::decode, new Text(), null);
+          LatencyProfile.class,
+          ValueCodecs::counts,
+          ValueCodecs::profile,
+          new MapCodec(whole),
+          null);
     }
     throw new IllegalArgumentException("a trace cannot hold a " + type);
+  }
+
+  /** Returns the number of samples by their latency in nanoseconds. */
+  private static Map<String, Long> counts(LatencyProfile profile) {
+    Map<String, Long> counts = new HashMap<>();
+    profile
+        .histogram()
+        .recordedValues()
+        .forEach(
+            each ->
+                counts.put(
+                    Long.toString(each.getValueIteratedTo()), each.getCountAtValueIteratedTo()));
+    return counts;
+  }
+
+  private static LatencyProfile profile(Map<String, Long> counts) {
+    Histogram histogram = new Histogram(LatencyRecorder.DIGITS);
+    counts.forEach((nanos, count) -> histogram.recordValueWithCount(Long.parseLong(nanos), count));
+    return LatencyProfile.of(histogram, 0);
   }
 
   private static <E> Codec constants(Class<E> type) {

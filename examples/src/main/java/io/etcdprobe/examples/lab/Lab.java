@@ -9,7 +9,6 @@ import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioFile;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoreboard;
-import io.etcdprobe.examples.lab.score.VersionTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,10 +59,6 @@ public final class Lab {
   }
 
   private static int run(LabOptions options) throws IOException, InterruptedException {
-    if (!options.earlier().tables().isEmpty()) {
-      System.out.print(VersionTable.read(options.earlier().tables()).markdown());
-      return PLAYED;
-    }
     List<Scenario> scenarios = options.chosen(ScenarioFile.readAll(options.scenarios()));
     if (!options.earlier().explained().isEmpty()) {
       return explain(options, scenarios);

@@ -1,6 +1,7 @@
 package io.etcdprobe.examples.lab;
 
 import io.etcdprobe.examples.lab.scenario.Scenario;
+import io.etcdprobe.examples.lab.score.Scoring;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,14 +55,12 @@ public record LabOptions(
   /**
    * Results of earlier plays, to evaluate instead of playing.
    *
-   * @param tables files of {@code --json} to print as one table, instead of playing
    * @param explained files of {@code --json} whose kept plays are given to {@code etcd-probe
    *     explain}, instead of playing
    * @param probe the etcd-probe for that
    */
-  public record EarlierPlays(List<Path> tables, List<Path> explained, String probe) {}
+  public record EarlierPlays(List<Path> explained, String probe) {}
 
-  private static final int GRACE_SECONDS = 30;
   private static final String SIDECAR = "examples/lab/sidecar-watch {endpoints} {access}";
   private static final String WATCH =
       "./etcd-probe watch --format json --endpoints {endpoints} {access}";
@@ -76,7 +75,7 @@ public record LabOptions(
     Path disks = Path.of(System.getProperty("java.io.tmpdir"));
     Path etcd = Path.of("etcd");
     String watch = WATCH;
-    int grace = GRACE_SECONDS;
+    int grace = Scoring.GRACE_SECONDS;
     int settle = 0;
     Path json = null;
     Path keep = null;
@@ -85,7 +84,6 @@ public record LabOptions(
     Path prometheus = null;
     boolean list = false;
     Path next = null;
-    List<Path> tables = new ArrayList<>();
     List<Path> explained = new ArrayList<>();
     String probe = "./etcd-probe";
     for (int i = 0; i < arguments.length; i++) {
@@ -105,11 +103,10 @@ public record LabOptions(
             names.add(arguments[++i]);
           }
         }
-        case "--table", "--explain" -> {
-          List<Path> files = option.equals("--table") ? tables : explained;
-          files.add(Path.of(value));
+        case "--explain" -> {
+          explained.add(Path.of(value));
           while (i + 1 < arguments.length && !arguments[i + 1].startsWith("--")) {
-            files.add(Path.of(arguments[++i]));
+            explained.add(Path.of(arguments[++i]));
           }
         }
         case "--probe" -> probe = value;
@@ -143,7 +140,7 @@ public record LabOptions(
         settle,
         new PlayOutput(json, keep, prometheus, traces),
         list,
-        new EarlierPlays(List.copyOf(tables), List.copyOf(explained), probe));
+        new EarlierPlays(List.copyOf(explained), probe));
   }
 
   private static Path directory(Path given) {

@@ -16,7 +16,7 @@ import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoring;
-import io.etcdprobe.examples.lab.trace.TraceCase;
+import io.etcdprobe.examples.lab.trace.Recording;
 import io.etcdprobe.examples.process.Cleanup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +125,7 @@ final class Play {
       PlayResult result = result(begin, referee.history().changes(), watchdog, notes);
       if (setting.traces != null) {
         watchdog.close();
-        TraceCase.save(trace, scenario, result, setting.traces);
+        Recording.save(trace, scenario, result, setting.traces);
       }
       return result;
     }

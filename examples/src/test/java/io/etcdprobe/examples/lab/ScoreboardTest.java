@@ -114,10 +114,10 @@ class ScoreboardTest {
   }
 
   @Test
-  void takesFilesForATable() {
-    LabOptions options = LabOptions.parse(new String[] {"--table", "a.json", "b.json", "--list"});
+  void takesSeveralFilesToExplain() {
+    LabOptions options = LabOptions.parse(new String[] {"--explain", "a.json", "b.json", "--list"});
 
-    assertThat(options.earlier().tables()).containsExactly(Path.of("a.json"), Path.of("b.json"));
+    assertThat(options.earlier().explained()).containsExactly(Path.of("a.json"), Path.of("b.json"));
     assertThat(options.list()).isTrue();
   }
 

@@ -134,9 +134,20 @@ class CauseEverywhereTest {
       }
     }
 
+    // A trace that was recorded by hand counts too.
+    try (Stream<Path> traces = Files.list(Path.of("../examples/lab/traces"))) {
+      for (Path truth : traces.filter(file -> file.toString().endsWith(".txt")).toList()) {
+        Files.readAllLines(truth).stream()
+            .filter(line -> line.startsWith("must "))
+            .forEach(
+                line ->
+                    played.addAll(List.of(line.strip().replaceFirst(".* ", "").split(",", -1))));
+      }
+    }
+
     for (Cause cause : Cause.watched()) {
       assertThat(played.remove(cause.key()))
-          .as("%s is played", cause.key())
+          .as("%s has a scenario or a trace, or else is in NOT_PLAYED", cause.key())
           .isNotEqualTo(NOT_PLAYED.contains(cause));
     }
     assertThat(played).as("causes that there are not").isEmpty();

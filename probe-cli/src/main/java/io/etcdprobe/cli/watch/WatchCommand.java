@@ -86,6 +86,10 @@ public final class WatchCommand extends ProbeCommand {
   private static final Set<String> OF_FLEETS =
       Set.of("--fleet", "--interval", "--once", "--for", "--format", "--no-color");
 
+  /** The options that make sense for a replay. */
+  private static final Set<String> OF_REPLAYS =
+      Set.of("--replay", "--real-time", "--why", "--once", "--format", "--no-color");
+
   @Mixin
   private final SettingOptions cluster =
       SettingOptions.of(
@@ -151,6 +155,20 @@ public final class WatchCommand extends ProbeCommand {
               + " between two rounds (default: 15s)")
   private @Nullable Path fleet;
 
+  @Option(
+      names = "--replay",
+      paramLabel = "FILE",
+      description = "run the rules over a file of --trace instead of a cluster")
+  private @Nullable Path replay;
+
+  @Option(names = "--real-time", description = "replay at the recorded speed")
+  private boolean realTime;
+
+  @Option(
+      names = "--why",
+      description = "also print the facts, the rules that fired, and what was suppressed")
+  private boolean why;
+
   @Spec private CommandSpec command;
 
   private final CountDownLatch stop = new CountDownLatch(1);
@@ -164,8 +182,45 @@ public final class WatchCommand extends ProbeCommand {
       return watch(fleet);
     }
     checkOnce();
+    checkWhy();
+    if (replay != null) {
+      return replay(replay);
+    }
+    if (realTime) {
+      throw new UsageException("--real-time is the speed of a replay. Add --replay FILE");
+    }
     try (Deadline deadline = Deadline.start(format, stop::countDown, this::known)) {
       return sidecar.given() ? ask(deadline) : watch(deadline);
+    }
+  }
+
+  private void checkWhy() throws UsageException {
+    if (why && format != Format.text) {
+      throw new UsageException("--why prints text. Remove --format " + format);
+    }
+    if (sidecar.given() && (why || cluster.given().containsKey(OutputOptions.TRACE))) {
+      throw new UsageException(
+          "--sidecar returns only a verdict. Start the sidecar with --trace FILE, then run watch"
+              + " --replay FILE --why");
+    }
+  }
+
+  private int replay(Path trace)
+      throws InterruptedException, IOException, ProbeException, UsageException {
+    for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
+      if (!OF_REPLAYS.contains(given.longestName())) {
+        throw new UsageException(given.longestName() + " does not apply to a replay. Remove it");
+      }
+    }
+    if (new OutputAudience(format).monitors()) {
+      throw new UsageException(
+          "--format " + format + " does not apply to a replay. Use text or json");
+    }
+    StopSignals.handle(stop::countDown, () -> {});
+    WatchOutput.Mode mode =
+        once ? WatchOutput.Mode.ONCE : realTime ? WatchOutput.Mode.LIVE : WatchOutput.Mode.LOG;
+    try (WatchOutput output = new WatchOutput(format, mode, noColor, why, WatchRecord.nowhere())) {
+      return ExitStatus.of(TraceReplay.run(trace, realTime, output, stop).status());
     }
   }
 
@@ -218,7 +273,9 @@ public final class WatchCommand extends ProbeCommand {
         LocalUsers users = new LocalUsers(options.endpoints().getFirst());
         WatchRecord kept = kept();
         TraceWriter trace = trace();
-        WatchOutput output = new WatchOutput(format, once, noColor, kept)) {
+        WatchOutput output =
+            new WatchOutput(
+                format, once ? WatchOutput.Mode.ONCE : WatchOutput.Mode.LIVE, noColor, why, kept)) {
       options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
       try (Watch watch = Watch.start(options, sources::source, here ? sockets::read : null)) {
         if (!cluster.isOn(ClusterOptions.NO_KEYS)) {
@@ -233,7 +290,7 @@ public final class WatchCommand extends ProbeCommand {
           checkWritten(last, options.canary().written());
         }
         deadline.answer(ExitStatus.of(last.status()));
-        output.end(last);
+        output.end(last, watch.evaluation());
         return ExitStatus.of(last.status());
       }
     } catch (IllegalArgumentException refused) {
@@ -322,9 +379,10 @@ public final class WatchCommand extends ProbeCommand {
   private int ask(Deadline deadline) throws Exception {
     SidecarVerdict verdict = sidecar.ask(access);
     WatchReport report = local() ? verdict.local() : verdict.watch();
-    try (WatchOutput output = new WatchOutput(format, once, noColor, WatchRecord.nowhere())) {
+    try (WatchOutput output =
+        new WatchOutput(format, WatchOutput.Mode.ONCE, noColor, false, WatchRecord.nowhere())) {
       deadline.answer(ExitStatus.of(report.status()));
-      output.end(report);
+      output.end(report, null);
     }
     return ExitStatus.of(report.status());
   }
@@ -356,9 +414,7 @@ public final class WatchCommand extends ProbeCommand {
     Duration most = once && length == null ? verdictTime() : length;
     for (long due = start; ; ) {
       WatchReport report = judge(watch, users);
-      if (!once) {
-        output.show(report);
-      }
+      output.show(report, watch.evaluation());
       long now = System.nanoTime();
       due = Math.max(due + JUDGE_EVERY.toNanos(), now);
       long left = most == null ? Long.MAX_VALUE : start + most.toNanos() - now;

@@ -3,10 +3,12 @@ package io.etcdprobe.cli.watch;
 import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.watch.WatchLine;
 import io.etcdprobe.export.text.watch.WatchScreen;
+import io.etcdprobe.export.text.watch.WhyText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
 import java.io.IOException;
@@ -20,31 +22,51 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchOutput implements AutoCloseable {
 
+  /** When reports are printed. */
+  enum Mode {
+    /** Only the last one. */
+    ONCE,
+    /** As they come, on a screen that is redrawn if there is a terminal. */
+    LIVE,
+    /** As they come, line by line. */
+    LOG
+  }
+
   private final PrintStream out = System.out;
   private final Format format;
   private final boolean once;
+  private final @Nullable WhyText why;
   private final WatchRecord record;
   private final Style style;
   private final @Nullable WatchScreen screen;
   private @Nullable WatchReport before;
 
-  WatchOutput(Format format, boolean once, boolean noColor, WatchRecord record) {
+  WatchOutput(Format format, Mode mode, boolean noColor, boolean why, WatchRecord record) {
     this.format = format;
-    this.once = once;
+    this.once = mode == Mode.ONCE;
+    this.why = why ? new WhyText() : null;
     this.record = record;
     style = Screen.style(noColor);
-    boolean live = format == Format.text && !once && Terminal.STDOUT.interactive();
+    boolean live =
+        format == Format.text && mode == Mode.LIVE && !why && Terminal.STDOUT.interactive();
     screen =
         live ? new WatchScreen(out, style, ZoneId.systemDefault(), Terminal.STDOUT::rows) : null;
   }
 
-  /** Shows the latest report. */
-  void show(WatchReport report) throws IOException, ProbeException {
+  /** Shows the latest report, unless only the last one is printed. */
+  void show(WatchReport report, @Nullable Evaluation evaluation)
+      throws IOException, ProbeException {
+    if (once) {
+      return;
+    }
     record.take(report);
     if (format == Format.text) {
       showText(report);
     } else {
       format.print(report, style, out);
+    }
+    if (why != null && evaluation != null) {
+      why.ifChanged(evaluation).forEach(out::println);
     }
     before = report;
     check();
@@ -61,12 +83,16 @@ final class WatchOutput implements AutoCloseable {
   }
 
   /** Prints the report of a run that prints only one ({@code --once}). */
-  void end(WatchReport report) throws IOException, ProbeException {
+  void end(WatchReport report, @Nullable Evaluation evaluation) throws IOException, ProbeException {
     if (!once) {
       return;
     }
     record.take(report);
     format.print(report, style, out);
+    if (why != null && evaluation != null) {
+      out.println();
+      WhyText.lines(evaluation).forEach(out::println);
+    }
     check();
   }
 

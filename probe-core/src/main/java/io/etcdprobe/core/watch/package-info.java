@@ -1,4 +1,8 @@
-/** The model and the rules of {@code watch} and the sidecar, which turn readings into findings. */
+/**
+ * The engine of the live watch. Readings ({@code window}) become facts ({@code fact}), rules
+ * ({@code rule}) suspect problems, and {@code judge} suppresses the effects of other problems and
+ * tracks what remains as findings.
+ */
 @NullMarked
 package io.etcdprobe.core.watch;
 

@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.load;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.CopiedLoad;
+import io.etcdprobe.core.watch.fact.WalByteCounting;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.FlagsReading;
@@ -10,7 +11,6 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
-import io.etcdprobe.core.watch.window.WalByteCounting;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.DatabaseSize;
-import io.etcdprobe.core.watch.window.QuotaForecast;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

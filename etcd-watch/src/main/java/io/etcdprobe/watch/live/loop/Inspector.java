@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.MemberInfo;
@@ -11,7 +12,6 @@ import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.Lookback;
-import io.etcdprobe.core.watch.window.RaisedAlarms;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.watch.fact.PeerPath;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
-import io.etcdprobe.core.watch.window.PeerPath;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

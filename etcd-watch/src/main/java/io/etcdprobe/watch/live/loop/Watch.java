@@ -7,8 +7,8 @@ import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
-import io.etcdprobe.core.watch.judge.FindingTracker;
-import io.etcdprobe.core.watch.rule.SettledVerdict;
+import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.judge.SettledVerdict;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -36,12 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watch implements AutoCloseable {
 
-  /** A finding stays for this long after the last evidence. */
-  private static final long LINGER_NANOS = 5_000_000_000L;
-
-  /** The rules look back as far at what a fault leaves behind. */
-  private static final long MEMORY_NANOS = 30_000_000_000L;
-
   private final SleepClock clock;
   private final WatchOptions options;
   private final boolean alone;
@@ -51,7 +45,7 @@ public final class Watch implements AutoCloseable {
   private final LeaderLog leaders = new LeaderLog();
   private final HeatmapRecorder heatmap;
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
-  private final FindingTracker tracker;
+  private final ClusterJudge judge;
   private final LocalSampler local;
   private final ClusterMembers members;
   private final Inspector inspector;
@@ -59,7 +53,7 @@ public final class Watch implements AutoCloseable {
   private volatile MemberTiming timing;
 
   /** What was judged last. */
-  private @Nullable ClusterWindow judged;
+  private @Nullable Evaluation judged;
 
   private Consumer<WatchReadings> trace = readings -> {};
 
@@ -95,9 +89,7 @@ public final class Watch implements AutoCloseable {
     }
     this.heatmap =
         new HeatmapRecorder(null, rounds == null ? HeatmapRecorder.FINE : HeatmapRecorder.COARSE);
-    // A finding outlasts the time until the next two judgements.
-    long linger = LINGER_NANOS + 2 * roundNanos;
-    this.tracker = new FindingTracker(linger, Math.max(linger, MEMORY_NANOS));
+    this.judge = new ClusterJudge(roundNanos, Watch::offerProcessor);
     this.local = new LocalSampler(clock, quiet, machine, connections);
     if (alone && machine == null) {
       sharedLimits.ownDelay().start();
@@ -197,6 +189,11 @@ public final class Watch implements AutoCloseable {
     return heatmap;
   }
 
+  /** Returns the steps that led to the last report; null before the first one. */
+  public @Nullable Evaluation evaluation() {
+    return judged;
+  }
+
   /** Whether members are asked less often because nothing was unusual lately. */
   public boolean quiet() {
     return quiet.at(clock.nanoTime());
@@ -256,12 +253,14 @@ public final class Watch implements AutoCloseable {
    */
   public boolean settled(Duration length) {
     return judged != null
-        && judged.nowNanos() - began >= SettledVerdict.neededNanos(length.toNanos())
+        && judged.facts().window().nowNanos() - began
+            >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
-        && !tracker.suspects(began + length.toNanos())
-        && tracker.lately().stream().allMatch(found -> found.cause().permanent())
+        && !judge.tracker().suspects(began + length.toNanos())
+        && judge.tracker().lately().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
-        && SettledVerdict.is(judged, options.canary().written(), options.interval().toNanos());
+        && SettledVerdict.is(
+            judged.facts(), options.canary().written(), options.interval().toNanos());
   }
 
   /**
@@ -273,7 +272,6 @@ public final class Watch implements AutoCloseable {
     long now = clock.nanoTime();
     Instant wall = clock.instant();
     ClusterWindow window = window(now, wall);
-    judged = window;
     WatchReadings readings =
         new WatchReadings(
             window, members.listed(), members.unwatched(), leaders.term(), leaders.count());
@@ -283,29 +281,26 @@ public final class Watch implements AutoCloseable {
         .filter(member -> member.endpoint().equals(first))
         .forEach(member -> timing = window.knownTiming(member));
     offerProcessor();
-    List<Finding> findings =
-        tracker.update(
-            ClusterJudge.judge(window, tracker.lately(), Watch::offerProcessor), now, wall);
+    Evaluation evaluation = judge.evaluate(window);
+    judged = evaluation;
+    List<Finding> findings = evaluation.findings();
     quiet.found(findings);
-    if (tracker.suspects()) {
+    if (judge.tracker().suspects()) {
       quiet.suspect();
     }
     offerProcessor();
     if (keys != null) {
-      keys.look(tracker.causes(), follower(window));
+      keys.look(judge.tracker().causes(), follower(window));
       findings = keys.addTo(findings, wall);
     }
     Inspection inspection =
         inspector.update(window, members.listed(), members.responding(), quiet.inspecting(now));
     return local.completed(
         ClusterReport.of(
-            window,
-            members.listed(),
-            members.unwatched(),
+            readings,
+            evaluation.facts(),
             findings,
-            leaders.term(),
-            leaders.count(),
-            AvailabilityFacts.of(window, members.list(), findings, inspection)));
+            AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
   }
 
   /** A follower that answers, the first endpoint's if possible; else the first endpoint. */

@@ -72,16 +72,6 @@ public final class Group implements AutoCloseable {
     Files.writeString(blkio.resolve("blkio.throttle.write_bps_device"), device + " " + bytes);
   }
 
-  /**
-   * Sets the weight of the whole run against other work on the machine. Nice values count only
-   * within a group.
-   *
-   * @param shares 2 to 262144; a process or a session with nice 0 has 1024
-   */
-  public void setWeightOfRun(int shares) throws IOException {
-    Files.writeString(cpu.resolveSibling("cpu.shares"), Integer.toString(shares));
-  }
-
   /** Limits the groups' processes to a part of one processor. */
   public void limitCpu(int percent) throws IOException {
     Files.writeString(cpu.resolve("cpu.cfs_period_us"), Integer.toString(PERIOD_MICROS));

@@ -21,6 +21,9 @@ import java.util.OptionalDouble;
  */
 public final class Scoring {
 
+  /** How long after its end a fault may still be named, unless the lab is told otherwise. */
+  public static final int GRACE_SECONDS = 30;
+
   /** A finding that comes back after no longer than this is not counted again. */
   static final long SAME_EPISODE_NANOS = 10_000_000_000L;
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,10 +26,19 @@ public record WatchdogReport(String status, List<Finding> findings) {
    * @param member a member's name, or {@code cluster}
    * @param cause as written; a text that is not a {@link Cause} is never right
    */
-  record Finding(String member, String cause, Severity severity) {}
+  public record Finding(String member, String cause, Severity severity) {}
 
   public WatchdogReport {
     findings = List.copyOf(findings);
+  }
+
+  /** Returns the part of a report that is scored. */
+  public static WatchdogReport of(WatchReport report) {
+    return new WatchdogReport(
+        report.status().key(),
+        report.findings().stream()
+            .map(found -> new Finding(found.member(), found.cause().key(), found.severity()))
+            .toList());
   }
 
   /**

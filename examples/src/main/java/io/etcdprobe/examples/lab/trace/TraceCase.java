@@ -1,70 +1,83 @@
 package io.etcdprobe.examples.lab.trace;
 
-import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.watch.window.WatchReadings;
-import io.etcdprobe.examples.lab.cluster.LeaderChange;
-import io.etcdprobe.examples.lab.scenario.ExpectedFinding;
-import io.etcdprobe.examples.lab.scenario.Scenario;
-import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
-import io.etcdprobe.examples.lab.score.Expectation;
-import io.etcdprobe.examples.lab.score.PlayResult;
-import io.etcdprobe.watch.trace.TraceReader;
+import io.etcdprobe.examples.lab.score.WatchdogLine;
+import io.etcdprobe.examples.lab.score.WatchdogReport;
+import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import org.tukaani.xz.LZMA2Options;
-import org.tukaani.xz.XZOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-public final class TraceCase {
-  public static void save(Path trace, Scenario scenario, PlayResult run, Path directory)
-      throws IOException {
-    long zero = 0;
-    String version = "";
-    try (TraceReader reader = TraceReader.open(trace)) {
-      for (WatchReadings readings = reader.next();
-          readings != null && version.isEmpty();
-          readings = reader.next()) {
-        zero = zero == 0 ? readings.window().nowNanos() : zero;
-        version = readings.window().members().getFirst().version();
+/**
+ * A trace and the {@code .txt} file beside it. That file has the ground truth, a line of dashes,
+ * and the findings that the rules are expected to make.
+ *
+ * @param trace named {@code NAME.trace}, with {@code .xz} or {@code .gz} if it is compressed
+ */
+public record TraceCase(Path trace) {
+
+  private static final Pattern SUFFIX = Pattern.compile("\\.trace(\\.xz|\\.gz)?$");
+  private static final String DASHES = "----\n";
+
+  /** Returns the cases in a directory, by name. */
+  public static List<TraceCase> in(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> SUFFIX.matcher(file.toString()).find())
+          .sorted()
+          .map(TraceCase::new)
+          .toList();
+    }
+  }
+
+  /** Returns the file name without its suffixes. */
+  public String name() {
+    return SUFFIX.matcher(trace.getFileName().toString()).replaceFirst("");
+  }
+
+  /** Returns the file with the ground truth and the expected findings, which may not exist. */
+  public Path textFile() {
+    return trace.resolveSibling(name() + ".txt");
+  }
+
+  /** Returns the expected text of the {@link Outcome}; null if none has been written yet. */
+  public @Nullable String expected() throws IOException {
+    String[] parts = parts();
+    return parts.length > 1 ? parts[1] : null;
+  }
+
+  /** Makes an outcome the expected one. The ground truth stays as it is. */
+  public void expect(Outcome outcome) throws IOException {
+    Files.writeString(textFile(), parts()[0].strip() + "\n" + DASHES + outcome.text());
+  }
+
+  /** Runs the rules over the trace and scores their findings. */
+  public Outcome replay() throws IOException {
+    GroundTruth truth;
+    try {
+      truth = GroundTruth.parse(parts()[0]);
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException(textFile() + ": " + malformed.getMessage(), malformed);
+    }
+    List<WatchdogLine> reports = new ArrayList<>();
+    try (Replay replay = new Replay(trace)) {
+      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
+        reports.add(new WatchdogLine(step.elapsedNanos(), WatchdogReport.of(step.report())));
       }
     }
-    String stem = scenario.name() + "." + version + ".";
-    int number = 1;
-    while (Files.exists(directory.resolve(stem + number + ".txt"))) {
-      number++;
-    }
-    try (OutputStream out =
-        new XZOutputStream(
-            Files.newOutputStream(directory.resolve(stem + number + ".trace.xz")),
-            new LZMA2Options())) {
-      Files.copy(trace, out);
-    }
-    StringBuilder text = new StringBuilder("# " + scenario.description() + "\n");
-    run.notes().forEach(note -> text.append("# " + note + "\n"));
-    run.faults().stream()
-        .filter(f -> !f.note().isEmpty())
-        .forEach(f -> text.append("# fault failed: " + f.note() + "\n"));
-    double begin = (run.begunNanos() - zero) / 1e9;
-    text.append("scored %.1f %.1f\n".formatted(begin, begin + scenario.seconds()));
-    ScenarioTimeline timeline = new ScenarioTimeline(run.begunNanos(), run.faults(), run.roles());
-    for (ExpectedFinding truth : scenario.truth()) {
-      Expectation e = timeline.expectation(truth);
-      text.append(
-          "%s %.1f %.1f %s %s %s\n"
-              .formatted(
-                  e.required() ? "must" : "may",
-                  (e.fromNanos() - zero) / 1e9,
-                  (e.toNanos() - zero) / 1e9,
-                  e.member() == null ? "*" : e.member(),
-                  e.severity().key(),
-                  e.causes().stream().map(Cause::key).collect(Collectors.joining(","))));
-    }
-    for (LeaderChange change : run.changes()) {
-      if (change.atNanos() - run.begunNanos() >= 0)
-        text.append("election %.1f %s\n".formatted((change.atNanos() - zero) / 1e9, change.to()));
-    }
-    Files.writeString(directory.resolve(stem + number + ".txt"), text);
+    return Outcome.of(name(), truth, reports);
+  }
+
+  private String[] parts() throws IOException {
+    return (Files.exists(textFile()) ? Files.readString(textFile()) : "").split(DASHES, 2);
+  }
+
+  @Override
+  public String toString() {
+    return name();
   }
 }

@@ -1,11 +1,11 @@
 package io.etcdprobe.core.attribution.host;
 
+import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Confidence;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.watch.window.FigureText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

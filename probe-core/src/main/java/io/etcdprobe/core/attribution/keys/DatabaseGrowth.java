@@ -1,9 +1,9 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.window.DatabaseSize;
-import io.etcdprobe.core.watch.window.QuotaForecast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

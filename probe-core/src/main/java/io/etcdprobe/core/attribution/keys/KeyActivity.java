@@ -1,7 +1,7 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.watch.window.FigureText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

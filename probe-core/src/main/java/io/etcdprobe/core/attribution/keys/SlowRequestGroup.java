@@ -1,7 +1,7 @@
 package io.etcdprobe.core.attribution.keys;
 
 import io.etcdprobe.core.common.json.Keyed;
-import io.etcdprobe.core.watch.window.FigureText;
+import io.etcdprobe.core.common.latency.FigureText;
 import org.jspecify.annotations.Nullable;
 
 /**

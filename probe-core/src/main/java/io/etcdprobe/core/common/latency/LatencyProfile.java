@@ -164,13 +164,4 @@ public final class LatencyProfile implements Summarized<LatencySummary> {
   public String encoded() {
     return EncodedHistogram.encode(histogram);
   }
-
-  /**
-   * Returns the profile of a histogram in the form of {@link #encoded}.
-   *
-   * @throws IllegalArgumentException if the text is not such a histogram
-   */
-  public static LatencyProfile decode(String text) {
-    return of(EncodedHistogram.decode(text), 0);
-  }
 }

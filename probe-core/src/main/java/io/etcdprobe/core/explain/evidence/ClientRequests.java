@@ -1,6 +1,6 @@
 package io.etcdprobe.core.explain.evidence;
 
-import io.etcdprobe.core.watch.window.FigureText;
+import io.etcdprobe.core.common.latency.FigureText;
 
 /**
  * The slow requests of one client at one member. The client may have caused the delay or only

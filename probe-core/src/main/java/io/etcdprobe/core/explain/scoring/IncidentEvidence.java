@@ -3,7 +3,8 @@ package io.etcdprobe.core.explain.scoring;
 import io.etcdprobe.core.explain.Incident.Impact;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.watch.window.SavedSnapshot;
+import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
+import io.etcdprobe.core.watch.fact.SavedSnapshot;
 import java.util.Comparator;
 import java.util.List;
 

@@ -9,6 +9,10 @@ import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.fact.Divergence;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LinkHeartbeats;
+import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
@@ -18,12 +22,9 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.Divergence;
 import io.etcdprobe.core.watch.window.Inspection;
-import io.etcdprobe.core.watch.window.LinkHeartbeats;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import io.etcdprobe.core.watch.window.RaisedAlarms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ public final class AvailabilityFacts {
   /** A database this close to its quota needs a larger one. */
   private static final double NEARLY_FULL = 0.9;
 
+  private final Facts facts;
   private final ClusterWindow window;
   private final List<Finding> findings;
   private final Inspection inspection;
@@ -46,8 +48,9 @@ public final class AvailabilityFacts {
   /** Whether each listed member serves, in the order of the list. */
   private final Map<MemberInfo, Service> services = new LinkedHashMap<>();
 
-  private AvailabilityFacts(ClusterWindow window, List<Finding> findings, Inspection inspection) {
-    this.window = window;
+  private AvailabilityFacts(Facts facts, List<Finding> findings, Inspection inspection) {
+    this.facts = facts;
+    this.window = facts.window();
     this.findings = findings;
     this.inspection = inspection;
   }
@@ -60,31 +63,31 @@ public final class AvailabilityFacts {
    * @param findings of this window, the worst first
    */
   public static ClusterAvailability of(
-      ClusterWindow window,
+      Facts facts,
       @Nullable ReadResult<List<MemberInfo>> list,
       List<Finding> findings,
       Inspection inspection) {
-    AvailabilityFacts facts = new AvailabilityFacts(window, findings, inspection);
+    AvailabilityFacts builder = new AvailabilityFacts(facts, findings, inspection);
     List<MemberInfo> listed = list == null ? null : list.answer();
     for (MemberInfo info :
         listed != null
             ? listed
-            : window.members().stream().map(AvailabilityFacts::unlisted).toList()) {
-      facts.services.put(info, ServingCheck.of(info, facts.watched(info), window));
+            : facts.window().members().stream().map(AvailabilityFacts::unlisted).toList()) {
+      builder.services.put(info, ServingCheck.of(info, builder.watched(info), facts));
     }
     ReadError error = list == null ? null : list.error();
     return new ClusterAvailability(
         listed != null
             ? null
             : "the member list could not be read" + (error == null ? "" : ": " + error.text()),
-        facts.services.entrySet().stream()
-            .map(each -> facts.member(each.getKey(), each.getValue()))
+        builder.services.entrySet().stream()
+            .map(each -> builder.member(each.getKey(), each.getValue()))
             .toList(),
-        facts.alarmsSeen(),
-        List.copyOf(RaisedAlarms.of(window).keySet()),
-        facts.clusterVersion(),
+        builder.alarmsSeen(),
+        List.copyOf(RaisedAlarms.of(facts.window()).keySet()),
+        builder.clusterVersion(),
         inspection.hashing(),
-        facts.hold());
+        builder.hold());
   }
 
   private @Nullable MemberWindow watched(MemberInfo info) {
@@ -185,7 +188,7 @@ public final class AvailabilityFacts {
         continue;
       }
       if (LinkHeartbeats.disconnected(member, peer)
-          || LinkHeartbeats.silent(member, peer, window)) {
+          || LinkHeartbeats.silent(facts.of(member), peer)) {
         down.add(peer);
       } else if (each.getValue().state() != ServingState.DOWN) {
         expected++;

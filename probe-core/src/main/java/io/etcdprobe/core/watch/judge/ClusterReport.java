@@ -3,19 +3,21 @@ package io.etcdprobe.core.watch.judge;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the report on a cluster at one moment: its members, the riskiest first, and its status.
@@ -30,30 +32,24 @@ public final class ClusterReport {
   private ClusterReport() {}
 
   /**
-   * The report on a window and on what was found in it.
+   * Returns the report on an evaluation.
    *
-   * @param listed the members as the cluster lists them; empty if not known yet
-   * @param unwatched parts of the cluster that are not watched, each with the reason
    * @param findings the worst first
-   * @param term the raft term that was seen last, 0 if none was seen
-   * @param leaderChanges number of leader changes since the watch began
-   * @param availability see {@link AvailabilityFacts}
+   * @param availability see {@link AvailabilityFacts}; null in a replay
    */
   public static WatchReport of(
-      ClusterWindow window,
-      List<MemberInfo> listed,
-      List<UnwatchedMember> unwatched,
+      WatchReadings readings,
+      Facts facts,
       List<Finding> findings,
-      long term,
-      long leaderChanges,
-      ClusterAvailability availability) {
+      @Nullable ClusterAvailability availability) {
+    ClusterWindow window = readings.window();
     List<MemberReport> members = new ArrayList<>();
     boolean answered = false;
     boolean overGrpc = false;
     boolean unproven = false;
     String cluster = "";
     for (MemberWindow member : window.members()) {
-      MemberReport report = MemberReports.report(member, window, findings);
+      MemberReport report = MemberReports.report(member, facts, findings);
       members.add(report);
       answered |= report.reachable();
       overGrpc |= report.reachable() && answersGrpc(member);
@@ -73,14 +69,14 @@ public final class ClusterReport {
         status(findings, answered, overGrpc && !unproven),
         new WatchReport.Cluster(
             cluster,
-            term,
-            leader(window, listed),
+            readings.term(),
+            leader(window, readings.listed()),
             window.membership().known() ? window.voters() : 0,
             window.membership().learners(),
             window.membership().known() ? window.quorum() : 0,
-            leaderChanges),
+            readings.leaderChanges()),
         members,
-        unwatched,
+        readings.unwatched(),
         findings,
         null,
         availability);

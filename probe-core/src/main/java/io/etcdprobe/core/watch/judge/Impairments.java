@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
+import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -8,7 +9,6 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.FigureText;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.EnumSet;

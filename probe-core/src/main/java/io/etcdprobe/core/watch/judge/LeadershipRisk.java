@@ -2,14 +2,13 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Pause;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.rule.Quorum;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import io.etcdprobe.core.watch.window.Pause;
-import io.etcdprobe.core.watch.window.Pauses;
 import java.util.List;
 
 /**
@@ -29,7 +28,8 @@ final class LeadershipRisk {
   private LeadershipRisk() {}
 
   /** Expected losses per day; 0 without a stall. */
-  static double lossesPerDay(MemberWindow member, ClusterWindow cluster) {
+  static double lossesPerDay(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
     ElectionTiming timing = cluster.timing(member);
     List<MetricsReading> readings =
         Lookback.answers(member.metrics(), cluster.nowNanos(), Long.MAX_VALUE);
@@ -41,7 +41,7 @@ final class LeadershipRisk {
     double losses = 0;
     int voters = Math.min(ElectionLaw.MOST_MEMBERS, cluster.voters());
     double atRisk = timing.leadershipAtRiskNanos() / 1e9;
-    List<Pause> pauses = Pauses.of(member, cluster, Long.MAX_VALUE);
+    List<Pause> pauses = facts.of(member).pauses();
     for (Lookback.Step step :
         Lookback.slowSteps(
             member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), Long.MAX_VALUE, atRisk)) {
@@ -52,7 +52,7 @@ final class LeadershipRisk {
         losses += loss(length, timing, voters);
       }
     }
-    boolean spare = Quorum.of(cluster).margin() > 0;
+    boolean spare = facts.quorum().margin() > 0;
     double leads = cluster.leads(member) || !spare ? 1 : 1.0 / cluster.voters();
     double ofDisk = watched < ENOUGH_SECONDS ? 0 : losses / watched;
     return (ofDisk + ofPauses(pauses, member, timing, voters)) * leads * DAY_SECONDS;

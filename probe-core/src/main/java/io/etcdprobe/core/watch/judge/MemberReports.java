@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MetricsReading;
@@ -23,7 +24,8 @@ final class MemberReports {
 
   private MemberReports() {}
 
-  static MemberReport report(MemberWindow member, ClusterWindow window, List<Finding> findings) {
+  static MemberReport report(MemberWindow member, Facts facts, List<Finding> findings) {
+    ClusterWindow window = facts.window();
     RaftReading raft = Lookback.fresh(member.raft(), window.nowNanos());
     StatusReading status = Lookback.last(member.status());
     MetricsReading metrics = Lookback.last(member.metrics());
@@ -63,7 +65,7 @@ final class MemberReports {
         role(member, raft),
         reachable,
         status == null ? "" : status.version(),
-        risk(member, window),
+        risk(member, facts),
         raft != null ? raft.term() : status == null ? 0 : status.term(),
         status == null ? 0 : status.dbBytes(),
         quota(metrics, status),
@@ -74,8 +76,8 @@ final class MemberReports {
   }
 
   /** NaN if neither its disk nor any stall is visible. */
-  private static double risk(MemberWindow member, ClusterWindow window) {
-    double risk = LeadershipRisk.lossesPerDay(member, window);
+  private static double risk(MemberWindow member, Facts facts) {
+    double risk = LeadershipRisk.lossesPerDay(member, facts);
     return risk == 0 && !member.diskSeen() ? Double.NaN : risk;
   }
 

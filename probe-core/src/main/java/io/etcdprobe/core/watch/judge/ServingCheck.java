@@ -2,13 +2,14 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.Defragmentation;
-import io.etcdprobe.core.watch.window.LaggingMembers;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
@@ -47,7 +48,8 @@ final class ServingCheck {
    * @param info as the cluster lists the member
    * @param member its readings; null if it is not watched
    */
-  static Service of(MemberInfo info, @Nullable MemberWindow member, ClusterWindow cluster) {
+  static Service of(MemberInfo info, @Nullable MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
     if (LaggingMembers.sender(info.id(), cluster).isPresent()) {
       return not(ServingState.RECEIVING_SNAPSHOT);
     }
@@ -62,7 +64,8 @@ final class ServingCheck {
     if (raft != null && !raft.hasLeader()) {
       return not(ServingState.NO_LEADER);
     }
-    if (member != null && Defragmentation.of(member).stream().anyMatch(Defragmentation::underWay)) {
+    if (member != null
+        && facts.of(member).defragmentations().stream().anyMatch(Defragmentation::underWay)) {
       return not(ServingState.DEFRAGMENTING);
     }
     if (Boolean.FALSE.equals(inStep)) {

@@ -1,22 +1,22 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A rule that looks at one member after the other and suspects each of them at most once. */
-interface MemberRule extends Rule {
+public interface MemberRule extends Rule {
 
   /** The suspicion of a member; null if there is none. */
-  @Nullable Suspicion suspect(MemberWindow member, ClusterWindow cluster);
+  @Nullable Suspicion suspect(MemberWindow member, Facts facts);
 
   @Override
-  default List<Suspicion> suspect(ClusterWindow cluster) {
+  default List<Suspicion> suspect(Facts facts) {
     List<Suspicion> suspicions = new ArrayList<>();
-    for (MemberWindow member : cluster.members()) {
-      Suspicion suspicion = suspect(member, cluster);
+    for (MemberWindow member : facts.window().members()) {
+      Suspicion suspicion = suspect(member, facts);
       if (suspicion != null) {
         suspicions.add(suspicion);
       }

@@ -1,11 +1,14 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.fact.Facts;
 import java.util.List;
 
-/** Detects one kind of problem. */
+/**
+ * Detects one kind of problem. A rule is a pure function. It has no state, and it does not use
+ * other rules or consider what they find.
+ */
 public interface Rule {
 
-  /** Returns the suspicions for this window. */
-  List<Suspicion> suspect(ClusterWindow cluster);
+  /** Returns the problems that the facts suggest at this moment. */
+  List<Suspicion> suspect(Facts facts);
 }

@@ -43,7 +43,8 @@ public record Suspicion(
         member, cause, severity, "", List.of(), cause.advice(member), 0, false, false);
   }
 
-  static Suspicion of(MemberWindow member, Cause cause, Severity severity) {
+  /** Returns such a suspicion of a watched member. */
+  public static Suspicion of(MemberWindow member, Cause cause, Severity severity) {
     return of(member.name(), cause, severity);
   }
 
@@ -54,7 +55,7 @@ public record Suspicion(
   }
 
   /** The same with one more figure. */
-  Suspicion evidence(String key, double value, String source) {
+  public Suspicion evidence(String key, double value, String source) {
     return evidence(List.of(new Evidence(key, value, source)));
   }
 
@@ -66,7 +67,7 @@ public record Suspicion(
   }
 
   /** The same with advice for whoever knows more than the cause. */
-  Suspicion advice(String other) {
+  public Suspicion advice(String other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);
   }
@@ -78,13 +79,13 @@ public record Suspicion(
   }
 
   /** The same, as no explanation of problems of the member's disk. */
-  Suspicion asUnrelatedToDisk() {
+  public Suspicion asUnrelatedToDisk() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, true, measured);
   }
 
   /** The same, as measured directly. */
-  Suspicion asMeasured() {
+  public Suspicion asMeasured() {
     return new Suspicion(
         member, cause, severity, text, evidence, advice, afterNanos, unrelatedToDisk, true);
   }

@@ -1,9 +1,6 @@
 /**
- * The rules, one in each class. A rule reads a {@link io.etcdprobe.core.watch.window.ClusterWindow}
- * and returns its suspicions. It is a pure function: it reads no clock and keeps no state.
- *
- * <p>Thresholds are in the cluster's own units: H, the heartbeat interval, and E, the election
- * timeout in heartbeats. A failed request of the probe alone is never evidence against a member.
+ * Rules are pure functions from facts to suspicions. They are grouped by subject, and no rule uses
+ * another.
  */
 @NullMarked
 package io.etcdprobe.core.watch.rule;

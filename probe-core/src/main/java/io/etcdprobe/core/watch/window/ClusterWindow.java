@@ -54,15 +54,6 @@ public record ClusterWindow(
     leaderChangesNanos = List.copyOf(leaderChangesNanos);
   }
 
-  /** Returns the longest delay of the probe in the last 15 seconds, in nanoseconds. */
-  public long ownDelayNanos() {
-    return probeDelays.stream()
-        .filter(delay -> nowNanos - delay.endNanos() <= 15 * Lookback.SECOND)
-        .mapToLong(ProbeDelay::nanos)
-        .max()
-        .orElse(0);
-  }
-
   /** How many members vote, as far as is known: see {@link Membership}. */
   public int voters() {
     return membership.voters();

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -14,17 +15,11 @@ public final class Lookback {
 
   public static final long SECOND = 1_000_000_000L;
 
-  /** Longest age of a current answer. */
-  static final long FRESH_NANOS = 5 * SECOND;
-
-  /** The window for the usual duration of an event. */
-  private static final long USUAL_NANOS = 120 * SECOND;
-
-  /** Longer than any interval of a member that is polled regularly. */
-  private static final long LONG_GAP_NANOS = 10 * SECOND;
-
-  private static final int ENOUGH_USUAL = 10;
-  private static final int QUICKER = 4;
+  /**
+   * The longest time between two readings of a member that is polled regularly: the longest polling
+   * interval (8s) plus the default timeout (2s).
+   */
+  public static final long POLL_NANOS = 10 * SECOND;
 
   private Lookback() {}
 
@@ -44,7 +39,7 @@ public final class Lookback {
       return null;
     }
     ReadResult<T> last = outcomes.getLast();
-    return now - last.endNanos() <= FRESH_NANOS ? last.answer() : null;
+    return now - last.endNanos() <= Thresholds.FRESH_NANOS ? last.answer() : null;
   }
 
   /** Outcomes that ended within the last {@code nanos}. */
@@ -134,7 +129,9 @@ public final class Lookback {
   /** Whether the last result is a recent refusal. */
   public static <T> boolean refuses(List<ReadResult<T>> outcomes, long now) {
     ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
-    return error != null && error.refusal() && now - outcomes.getLast().endNanos() <= FRESH_NANOS;
+    return error != null
+        && error.refusal()
+        && now - outcomes.getLast().endNanos() <= Thresholds.FRESH_NANOS;
   }
 
   /**
@@ -184,13 +181,13 @@ public final class Lookback {
     }
     double sum = 0;
     long count = 0;
-    for (Step other : steps(member, family, now, USUAL_NANOS)) {
-      if (other.events().slowestOver() < from / QUICKER) {
+    for (Step other : steps(member, family, now, Thresholds.LONG_WINDOW_NANOS)) {
+      if (other.events().slowestOver() < from / Thresholds.OUTLIER_FACTOR) {
         sum += other.events().sum();
         count += other.events().count();
       }
     }
-    return step.events().slowestAbout(count < ENOUGH_USUAL ? Double.NaN : sum / count);
+    return step.events().slowestAbout(count < Thresholds.ENOUGH_SAMPLES ? Double.NaN : sum / count);
   }
 
   /** The events of all steps together; null if there are no steps. */
@@ -233,7 +230,7 @@ public final class Lookback {
   private static long sinceGap(List<ReadResult<MetricsReading>> pages, long now, long nanos) {
     for (int i = pages.size() - 1; i > 0 && now - pages.get(i).endNanos() <= nanos; i--) {
       long before = pages.get(i - 1).endNanos();
-      if (now - before > nanos && pages.get(i).startNanos() - before > LONG_GAP_NANOS) {
+      if (now - before > nanos && pages.get(i).startNanos() - before > POLL_NANOS) {
         return now - before;
       }
     }

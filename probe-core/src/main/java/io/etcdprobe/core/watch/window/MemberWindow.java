@@ -90,11 +90,6 @@ public record MemberWindow(
       host = List.copyOf(host);
       connections = List.copyOf(connections);
     }
-
-    /** Returns the paths to the member's peers at this time. */
-    public List<PeerPath> paths(long nowNanos) {
-      return PeerPath.of(connections, nowNanos);
-    }
   }
 
   /** Takes copies of the lists. */
@@ -157,5 +152,16 @@ public record MemberWindow(
   /** Whether both windows are of the same member. */
   public boolean is(MemberWindow other) {
     return endpoint.equals(other.endpoint);
+  }
+
+  /** Returns whether it reported itself as the leader between two monotonic times. */
+  public boolean ledBetween(long fromNanos, long toNanos) {
+    return raft.stream()
+        .anyMatch(
+            result ->
+                result.endNanos() - fromNanos >= 0
+                    && toNanos - result.endNanos() >= 0
+                    && result.answer() != null
+                    && result.answer().leads());
   }
 }

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.window;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * All inputs of one evaluation. A trace is a sequence of these.
@@ -22,6 +23,7 @@ public record WatchReadings(
 
   /** Copies the lists. */
   public WatchReadings {
+    Objects.requireNonNull(window);
     listed = List.copyOf(listed);
     unwatched = List.copyOf(unwatched);
   }

@@ -1,9 +1,6 @@
 /**
- * The input of the rules: each member's recent samples, and facts derived from them, such as
- * growth, medians, pauses, lengths of stalls and reachability.
- *
- * <p>A window is immutable. Facts for several rules belong here; thresholds and causes belong to
- * {@link io.etcdprobe.core.watch.rule}.
+ * The recent readings of a cluster, which are the only input of the rules. A trace records these
+ * records, so renaming a component changes the trace format.
  */
 @NullMarked
 package io.etcdprobe.core.watch.window;

@@ -11,6 +11,7 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
@@ -44,7 +45,8 @@ class AvailabilityFactsTest {
             .filter(info -> window.members().stream().noneMatch(it -> it.id().equals(info.id())))
             .toList();
     return AvailabilityFacts.of(
-        Samples.enrolled(window, new Membership(listed.size(), 0, true, unwatched, List.of())),
+        Facts.of(
+            Samples.enrolled(window, new Membership(listed.size(), 0, true, unwatched, List.of()))),
         list(listed),
         List.of(),
         Inspection.NONE);
@@ -164,7 +166,7 @@ class AvailabilityFactsTest {
 
     ClusterAvailability cluster =
         AvailabilityFacts.of(
-            Samples.unlisted(nothing),
+            Facts.of(Samples.unlisted(nothing)),
             ReadResult.failed(0, 0, new ReadError(ReadError.Kind.REFUSED, "refused")),
             List.of(),
             Inspection.NONE);
@@ -186,7 +188,8 @@ class AvailabilityFactsTest {
             finding("m2", Cause.DISK_STALL, Severity.WARNING));
 
     ClusterAvailability cluster =
-        AvailabilityFacts.of(window, list(THREE.subList(0, 2)), findings, Inspection.NONE);
+        AvailabilityFacts.of(
+            Facts.of(window), list(THREE.subList(0, 2)), findings, Inspection.NONE);
 
     assertThat(cluster.members())
         .extracting(MemberAvailability::impairment)

@@ -10,12 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -277,14 +282,37 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldBlameASilentMemberAfterAPauseOfTheProberIfOthersAnswerMeanwhile() {
+  void doesNotBlameAMemberForATimeoutThatIsTooShortToBeMet() {
+    ClusterWindow window = cluster(leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 3));
+    MemberWindow member = window.members().getFirst();
+    List<ReadResult<RaftReading>> hurried =
+        member.raft().stream()
+            .map(
+                result ->
+                    new ReadResult<>(
+                        result.startNanos(),
+                        result.startNanos() + MS,
+                        result.answer(),
+                        result.error()))
+            .toList();
+
+    assertThat(Facts.of(window).of(member).unresponsive()).isTrue();
+    ClusterWindow changed =
+        RecordBuilder.from(window)
+            .with("members", List.of(RecordBuilder.from(member).with("raft", hurried).build()))
+            .build();
+    assertThat(Facts.of(changed).of(member).unresponsive()).isFalse();
+  }
+
+  @Test
+  void blamesASilentMemberIfThePauseOfTheProbeWasEarlier() {
     ClusterWindow window =
         cluster(
             leader().asked(23, new Random(1)),
             follower("m2").healthy(20).silent(ReadError.Kind.TIMEOUT, 3),
             follower("m3").asked(23, new Random(2)));
 
-    assertThat(Samples.judge(Samples.ownDelay(window, 2_500 * MS)))
+    assertThat(Samples.judge(Samples.ownDelay(window, 2_500 * MS, window.nowNanos() - 5_000 * MS)))
         .extracting(Suspicion::member, Suspicion::cause)
         .containsExactly(org.assertj.core.groups.Tuple.tuple("m2", Cause.CPU_STARVED));
   }
@@ -383,7 +411,8 @@ class ClusterJudgeTest {
 
   @Test
   void shouldAdviseNobodyToMoveTheLeadershipOfAClusterOfOne() {
-    List<Suspicion> alone = Samples.judge(cluster(leader().healthy(24).fsync(1.5).healthy(2)));
+    List<Suspicion> alone =
+        new ArrayList<>(Samples.judge(cluster(leader().healthy(24).fsync(1.5).healthy(2))));
     alone.addAll(Samples.judge(cluster(leader().healthy(24).hanging(4))));
 
     assertThat(alone).extracting(Suspicion::cause).contains(Cause.DISK_STALL, Cause.RAFT_STUCK);
@@ -435,7 +464,7 @@ class ClusterJudgeTest {
     ClusterWindow window = cluster(leader().healthy(24), candidate, follower("m3").healthy(24));
     Finding found = new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
 
-    assertThat(ClusterJudge.judge(window, List.of(found), () -> {}))
+    assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)
         .isEqualTo(cutOff ? List.of(Cause.NETWORK_PARTITION) : List.of());
   }
@@ -807,7 +836,7 @@ class ClusterJudgeTest {
   void shouldOfferAMomentBetweenAnyTwoRules() {
     AtomicInteger moments = new AtomicInteger();
 
-    ClusterJudge.judge(cluster(leader().healthy(28)), List.of(), moments::incrementAndGet);
+    new ClusterJudge(0, moments::incrementAndGet).evaluate(cluster(leader().healthy(28)));
 
     assertThat(moments).hasValueGreaterThan(10);
   }
@@ -829,7 +858,7 @@ class ClusterJudgeTest {
     ClusterWindow window = cluster(leader().healthy(28), far, follower("m3").healthy(28));
     Finding found = new Finding(member, cause, severity, Instant.EPOCH, "", List.of(), "");
 
-    assertThat(ClusterJudge.judge(window, List.of(found), () -> {}))
+    assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)
         .isEqualTo(suspected ? List.of(Cause.NETWORK_SLOW) : List.of());
   }
@@ -844,7 +873,7 @@ class ClusterJudgeTest {
     Finding found =
         new Finding("m2", Cause.CPU_STARVED, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
 
-    assertThat(ClusterJudge.judge(window, List.of(found), () -> {}))
+    assertThat(Samples.judge(window, List.of(found)))
         .extracting(Suspicion::cause)
         .containsExactly(Cause.DISK_STALL);
   }
@@ -923,9 +952,9 @@ class ClusterJudgeTest {
     Samples stalling = follower("m3").healthy(50).fsync(1.5).healthy(10);
     ClusterWindow window = cluster(leader, steady, stalling);
 
-    double ofLeader = LeadershipRisk.lossesPerDay(window.members().get(0), window);
-    double ofSteady = LeadershipRisk.lossesPerDay(window.members().get(1), window);
-    double ofStalling = LeadershipRisk.lossesPerDay(window.members().get(2), window);
+    double ofLeader = LeadershipRisk.lossesPerDay(window.members().get(0), Facts.of(window));
+    double ofSteady = LeadershipRisk.lossesPerDay(window.members().get(1), Facts.of(window));
+    double ofStalling = LeadershipRisk.lossesPerDay(window.members().get(2), Facts.of(window));
 
     assertThat(ofSteady).isZero();
     assertThat(ofLeader).isGreaterThan(ofStalling).isGreaterThan(500);

@@ -12,9 +12,11 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -177,13 +179,10 @@ class NotSeenTest {
 
   private static WatchReport report(ClusterWindow cluster) {
     return ClusterReport.of(
-        cluster,
+        new WatchReadings(cluster, List.of(), List.of(), 5, 0),
+        Facts.of(cluster),
         List.of(),
-        List.of(),
-        List.of(),
-        5,
-        0,
-        AvailabilityFacts.of(cluster, null, List.of(), Inspection.NONE));
+        AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE));
   }
 
   @Test
@@ -204,13 +203,10 @@ class NotSeenTest {
 
     WatchReport report =
         ClusterReport.of(
-            cluster,
-            List.of(),
-            List.of(),
+            new WatchReadings(cluster, List.of(), List.of(), 5, 0),
+            Facts.of(cluster),
             notice,
-            5,
-            0,
-            AvailabilityFacts.of(cluster, null, notice, Inspection.NONE));
+            AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));
 
     assertThat(report.status()).isEqualTo(WatchStatus.UNKNOWN);
   }

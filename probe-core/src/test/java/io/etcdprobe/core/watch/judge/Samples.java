@@ -3,6 +3,8 @@ package io.etcdprobe.core.watch.judge;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
@@ -547,7 +549,12 @@ public final class Samples {
 
   /** Judges a cluster of which nothing was found before. */
   public static List<Suspicion> judge(ClusterWindow cluster) {
-    return ClusterJudge.judge(cluster, List.of(), () -> {});
+    return judge(cluster, List.of());
+  }
+
+  /** Returns the suspicions that remain in a cluster with these recent findings. */
+  public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
+    return ClusterJudge.remaining(ClusterJudge.fire(Facts.of(cluster), recent, () -> {}));
   }
 
   public static ClusterWindow cluster(Samples... members) {
@@ -575,8 +582,13 @@ public final class Samples {
 
   /** The same cluster, with a prober that stood still itself. */
   public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos) {
+    return ownDelay(cluster, nanos, cluster.nowNanos());
+  }
+
+  /** Returns the same cluster, with a delay of the probe that ended at this time. */
+  public static ClusterWindow ownDelay(ClusterWindow cluster, long nanos, long endNanos) {
     return RecordBuilder.from(cluster)
-        .with("probeDelays", List.of(new ProbeDelay(cluster.nowNanos(), nanos)))
+        .with("probeDelays", List.of(new ProbeDelay(endNanos, nanos)))
         .build();
   }
 

@@ -1,0 +1,94 @@
+package io.etcdprobe.examples.lab.trace;
+
+import io.etcdprobe.examples.lab.score.Scoring;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Replays all traces of a directory, and makes the scoreboard from them. */
+public final class Corpus {
+
+  private Corpus() {}
+
+  /** Replays the traces in parallel, and returns their outcomes in the same order. */
+  public static List<Outcome> replay(List<TraceCase> cases) throws IOException {
+    try {
+      return cases.parallelStream().map(Corpus::replay).toList();
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable.getCause();
+    }
+  }
+
+  private static Outcome replay(TraceCase each) {
+    try {
+      return each.replay();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Returns the scoreboard as Markdown. */
+  public static String scoreboard(List<Outcome> outcomes) {
+    Map<String, List<Outcome>> byScenario = new TreeMap<>();
+    for (Outcome outcome : outcomes) {
+      // Without the number of the run.
+      byScenario
+          .computeIfAbsent(
+              outcome.name().replaceFirst("\\.\\d+$", "").replaceFirst("\\.", " on "),
+              first -> new ArrayList<>())
+          .add(outcome);
+    }
+    StringBuilder text =
+        new StringBuilder(
+            """
+            # Scoreboard
+
+            `examples/lab/replay --rewrite` generates this page from the traces in [traces/](traces), and a test
+            checks that it is current. It includes every recorded run. [README.md](README.md#how-it-is-scored) explains
+            the columns.
+
+            | scenario | runs | found | exact | wrong | false | median detection | quiet time |
+            |---|---:|---:|---:|---:|---:|---:|---:|
+            """);
+    text.append(row("**all**", outcomes));
+    byScenario.forEach((scenario, runs) -> text.append(row(scenario, runs)));
+    text.append("\n## Mistakes\n\n");
+    for (Outcome outcome : outcomes) {
+      if (!outcome.mistakes().isEmpty()) {
+        text.append(
+            "- [%1$s](traces/%1$s.txt): %2$s\n"
+                .formatted(outcome.name(), String.join(", ", outcome.mistakes())));
+      }
+    }
+    return text.toString();
+  }
+
+  private static String row(String label, List<Outcome> outcomes) {
+    List<Scoring.Score> scores = outcomes.stream().map(Outcome::score).toList();
+    List<Scoring.Detection> wanted =
+        scores.stream().flatMap(score -> score.detections().stream()).toList();
+    double[] seconds =
+        wanted.stream()
+            .flatMapToDouble(detection -> detection.seconds().stream())
+            .sorted()
+            .toArray();
+    return String.format(
+        Locale.ROOT,
+        "| %s | %d | %d/%d | %d | %d | %d | %s | %.0fs |\n",
+        label,
+        scores.size(),
+        seconds.length,
+        wanted.size(),
+        wanted.stream().filter(Scoring.Detection::exact).count(),
+        scores.stream().mapToInt(score -> score.wrong().size()).sum(),
+        scores.stream().mapToInt(score -> score.falsely().size()).sum(),
+        seconds.length == 0
+            ? ""
+            : String.format(Locale.ROOT, "%.1fs", seconds[(seconds.length - 1) / 2]),
+        scores.stream().mapToDouble(Scoring.Score::quietSeconds).sum());
+  }
+}

@@ -1,0 +1,106 @@
+package io.etcdprobe.examples.lab.trace;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.examples.lab.score.Expectation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What really happened during a trace: the part of its {@code .txt} file above the dashes. {@code
+ * docs/traces.md} has the format. Times are nanoseconds since the first evaluation.
+ *
+ * @param fromNanos the start of the scored period
+ * @param toNanos its end
+ * @param expectations the findings that must or may be made
+ */
+record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations) {
+
+  private static final String ANY_MEMBER = "*";
+
+  /**
+   * Parses the lines. Without any, the cluster was healthy all the time.
+   *
+   * @throws IllegalArgumentException for a malformed line, which the message quotes
+   */
+  static GroundTruth parse(String text) {
+    long from = 0;
+    long to = Long.MAX_VALUE;
+    List<Expectation> expectations = new ArrayList<>();
+    for (String line : text.lines().map(String::strip).toList()) {
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String[] words = line.split("\\s+", -1);
+      try {
+        if (words[0].equals("scored") && words.length == 3) {
+          from = nanos(words[1]);
+          to = nanos(words[2]);
+        } else {
+          expectations.add(expectation(words));
+        }
+      } catch (IllegalArgumentException malformed) {
+        throw new IllegalArgumentException(
+            "cannot read '%s': %s".formatted(line, malformed.getMessage()), malformed);
+      }
+    }
+    return new GroundTruth(from, to, expectations);
+  }
+
+  private static Expectation expectation(String[] words) {
+    if (words.length != 6 || !Set.of("must", "may").contains(words[0])) {
+      throw new IllegalArgumentException(
+          "expected 'scored FROM TO' or 'must|may FROM TO MEMBER SEVERITY CAUSE[,CAUSE...]'");
+    }
+    List<Cause> causes =
+        Stream.of(words[5].split(",", -1))
+            .map(
+                key ->
+                    Cause.of(key)
+                        .orElseThrow(() -> new IllegalArgumentException("unknown cause " + key)))
+            .toList();
+    Severity severity =
+        Stream.of(Severity.values())
+            .filter(each -> each.key().equals(words[4]))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("unknown severity " + words[4]));
+    return new Expectation(
+        words[3].equals(ANY_MEMBER) ? null : words[3],
+        causes,
+        severity,
+        words[0].equals("must"),
+        nanos(words[1]),
+        nanos(words[2]));
+  }
+
+  /** Returns the lines that {@link #parse} reads. */
+  String text() {
+    StringBuilder text =
+        new StringBuilder("scored %s %s\n".formatted(seconds(fromNanos), seconds(toNanos)));
+    for (Expectation each : expectations) {
+      text.append(
+          "%s %s %s %s %s %s\n"
+              .formatted(
+                  each.required() ? "must" : "may",
+                  seconds(each.fromNanos()),
+                  seconds(each.toNanos()),
+                  Objects.requireNonNullElse(each.member(), ANY_MEMBER),
+                  each.severity().key(),
+                  each.causes().stream().map(Cause::key).collect(Collectors.joining(","))));
+    }
+    return text.toString();
+  }
+
+  static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.1f", nanos / 1e9);
+  }
+
+  private static long nanos(String seconds) {
+    return Math.round(Double.parseDouble(seconds) * 1e9);
+  }
+}

@@ -1,0 +1,111 @@
+package io.etcdprobe.examples.lab.trace;
+
+import io.etcdprobe.examples.lab.score.Expectation;
+import io.etcdprobe.examples.lab.score.Scoring;
+import io.etcdprobe.examples.lab.score.WatchdogLine;
+import io.etcdprobe.examples.lab.score.WatchdogReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the rules made of a trace.
+ *
+ * @param name of the {@link TraceCase}
+ * @param periods the findings, in order of time. A change of severity starts a new period
+ * @param score the comparison with the ground truth
+ */
+public record Outcome(String name, List<Period> periods, Scoring.Score score) {
+
+  /**
+   * A time in which something was reported.
+   *
+   * @param what member, cause and severity, or that the status was unknown
+   */
+  public record Period(long fromNanos, long toNanos, String what) {}
+
+  static Outcome of(String name, GroundTruth truth, List<WatchdogLine> reports) {
+    List<Period> periods = new ArrayList<>();
+    Map<String, Long> open = new HashMap<>();
+    long last = 0;
+    for (WatchdogLine line : reports) {
+      Set<String> now = reported(line.report());
+      for (String what : Set.copyOf(open.keySet())) {
+        if (!now.contains(what)) {
+          periods.add(new Period(Objects.requireNonNull(open.remove(what)), line.atNanos(), what));
+        }
+      }
+      now.forEach(what -> open.putIfAbsent(what, line.atNanos()));
+      last = line.atNanos();
+    }
+    for (Map.Entry<String, Long> unfinished : open.entrySet()) {
+      periods.add(new Period(unfinished.getValue(), last, unfinished.getKey()));
+    }
+    periods.sort(Comparator.comparingLong(Period::fromNanos).thenComparing(Period::what));
+    Scoring scoring = new Scoring(TimeUnit.SECONDS.toNanos(Scoring.GRACE_SECONDS));
+    return new Outcome(
+        name,
+        periods,
+        scoring.score(
+            truth.fromNanos(),
+            Math.min(truth.toNanos(), last),
+            truth.expectations(),
+            reports,
+            List.of()));
+  }
+
+  private static Set<String> reported(WatchdogReport report) {
+    Set<String> reported = new HashSet<>();
+    report
+        .findings()
+        .forEach(
+            found ->
+                reported.add(found.member() + " " + found.cause() + " " + found.severity().key()));
+    if (report.status().equals("unknown")) {
+      reported.add("status unknown");
+    }
+    return reported;
+  }
+
+  /** Returns a line for each miss, wrong finding and false alarm. */
+  public List<String> mistakes() {
+    List<String> mistakes = new ArrayList<>();
+    for (Scoring.Detection detection : score.detections()) {
+      Expectation expected = detection.expected();
+      if (detection.seconds().isEmpty()) {
+        mistakes.add(
+            "MISSED "
+                + Objects.requireNonNullElse(expected.member(), "*")
+                + " "
+                + expected.causes().getFirst().key());
+      }
+    }
+    score.wrong().forEach(blame -> mistakes.add("WRONG " + blame.member() + " " + blame.cause()));
+    score.falsely().forEach(blame -> mistakes.add("FALSE " + blame.member() + " " + blame.cause()));
+    return mistakes;
+  }
+
+  /** Returns the periods and the mistakes, one per line. */
+  public String text() {
+    Stream<String> findings =
+        periods.stream()
+            .map(
+                period ->
+                    "%6s %6s  %s"
+                        .formatted(
+                            GroundTruth.seconds(period.fromNanos()),
+                            GroundTruth.seconds(period.toNanos()),
+                            period.what()));
+    return Stream.concat(findings, mistakes().stream())
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,100 @@
+package io.etcdprobe.examples.lab.trace;
+
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.examples.lab.scenario.Scenario;
+import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
+import io.etcdprobe.examples.lab.score.Expectation;
+import io.etcdprobe.examples.lab.score.PlayResult;
+import io.etcdprobe.watch.trace.TraceReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
+
+/** Adds a run of the lab to a directory of traces. */
+public final class Recording {
+
+  private Recording() {}
+
+  /**
+   * Saves a trace as {@code SCENARIO.VERSION.RUN.trace.xz}, with its ground truth and the present
+   * findings as the expected ones. Earlier runs are kept.
+   */
+  public static void save(Path trace, Scenario scenario, PlayResult run, Path directory)
+      throws IOException {
+    long startNanos;
+    String version = "";
+    try (TraceReader reader = TraceReader.open(trace)) {
+      WatchReadings readings = Objects.requireNonNull(reader.next());
+      startNanos = readings.window().nowNanos();
+      for (; readings != null && version.isEmpty(); readings = reader.next()) {
+        version = readings.window().members().getFirst().version();
+      }
+    }
+    TraceCase saved = unused(directory, scenario.name() + "." + version);
+    try (OutputStream out =
+        new XZOutputStream(Files.newOutputStream(saved.trace()), new LZMA2Options())) {
+      Files.copy(trace, out);
+    }
+    Files.writeString(
+        saved.textFile(),
+        comments(scenario, run, startNanos) + truth(scenario, run, startNanos).text());
+    saved.expect(saved.replay());
+  }
+
+  private static TraceCase unused(Path directory, String prefix) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> new TraceCase(directory.resolve(prefix + "." + number + ".trace.xz")))
+        .filter(candidate -> Files.notExists(candidate.trace()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String comments(Scenario scenario, PlayResult run, long startNanos) {
+    List<String> lines = new ArrayList<>(List.of(scenario.description()));
+    lines.addAll(run.notes());
+    run.faults().stream()
+        .filter(fault -> !fault.note().isEmpty())
+        .forEach(fault -> lines.add("fault failed: " + fault.note()));
+    run.changes().stream()
+        .filter(change -> change.atNanos() - run.begunNanos() >= 0)
+        .forEach(
+            change ->
+                lines.add(
+                    "election at %s, won by %s"
+                        .formatted(
+                            GroundTruth.seconds(change.atNanos() - startNanos), change.to())));
+    return lines.stream()
+        .flatMap(String::lines)
+        .map(line -> "# " + line + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private static GroundTruth truth(Scenario scenario, PlayResult run, long startNanos) {
+    ScenarioTimeline timeline = new ScenarioTimeline(run.begunNanos(), run.faults(), run.roles());
+    long begin = run.begunNanos() - startNanos;
+    return new GroundTruth(
+        begin,
+        begin + TimeUnit.SECONDS.toNanos(scenario.seconds()),
+        scenario.truth().stream()
+            .map(timeline::expectation)
+            .map(
+                each ->
+                    new Expectation(
+                        each.member(),
+                        each.causes(),
+                        each.severity(),
+                        each.required(),
+                        each.fromNanos() - startNanos,
+                        each.toNanos() - startNanos))
+            .toList());
+  }
+}

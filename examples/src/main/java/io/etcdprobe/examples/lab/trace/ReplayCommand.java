@@ -1,0 +1,73 @@
+package io.etcdprobe.examples.lab.trace;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** The program behind {@code examples/lab/replay}. It runs in the root of the repository. */
+@SuppressWarnings("SystemOut") // a command's output
+public final class ReplayCommand {
+
+  static final Path TRACES = Path.of("examples/lab/traces");
+
+  private ReplayCommand() {}
+
+  /** Exits with 0 if the findings are as expected or were rewritten, 1 if not, and 3 on errors. */
+  public static void main(String[] arguments) {
+    try {
+      switch (arguments.length == 0 ? "" : arguments[0]) {
+        case "" -> System.exit(replay(false) ? 0 : 1);
+        case "--rewrite" -> replay(true);
+        case "--thresholds" ->
+            Sensitivity.run(List.of(arguments).subList(1, arguments.length), System.out);
+        default -> throw new IOException("unknown option " + arguments[0] + ". See --help");
+      }
+    } catch (IOException failed) {
+      System.err.println("replay: " + failed.getMessage());
+      System.exit(3);
+    }
+  }
+
+  private static boolean replay(boolean rewrite) throws IOException {
+    List<TraceCase> cases = TraceCase.in(TRACES);
+    List<Outcome> outcomes = Corpus.replay(cases);
+    int changed = 0;
+    for (int i = 0; i < cases.size(); i++) {
+      String expected = cases.get(i).expected();
+      String actual = outcomes.get(i).text();
+      if (!actual.equals(expected)) {
+        changed++;
+        System.out.println(
+            cases.get(i).textFile() + (expected == null ? " has no expected findings yet" : ""));
+        printMissing("-", Objects.requireNonNullElse(expected, ""), actual);
+        printMissing("+", actual, Objects.requireNonNullElse(expected, ""));
+        if (rewrite) {
+          cases.get(i).expect(outcomes.get(i));
+        }
+      }
+    }
+    if (rewrite) {
+      Files.writeString(TRACES.resolveSibling("scoreboard.md"), Corpus.scoreboard(outcomes));
+    }
+    System.out.printf(
+        "%d traces replayed, %d %s%n",
+        cases.size(),
+        changed,
+        rewrite
+            ? "rewritten"
+            : changed == 0
+                ? "changed"
+                : "changed. If that is right, run examples/lab/replay --rewrite");
+    return changed == 0;
+  }
+
+  /** Prints the lines of one text that the other does not have. */
+  private static void printMissing(String sign, String text, String other) {
+    List<String> lines = other.lines().toList();
+    text.lines()
+        .filter(line -> !lines.contains(line))
+        .forEach(line -> System.out.println("  " + sign + " " + line));
+  }
+}

@@ -1,0 +1,137 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One defragmentation of a member's database, from its metrics. A gauge is 1 while the rewrite
+ * runs. A histogram counts the rewrite when it ends, so that even a rewrite between two readings is
+ * seen.
+ *
+ * @param fromNanos the rewrite began after this
+ * @param toNanos the rewrite had ended by this; while it runs, the end of the last reading
+ * @param seconds how long it took; while it runs, how long it has taken at least
+ * @param underWay whether it still runs, as far as known
+ */
+public record Defragmentation(long fromNanos, long toNanos, double seconds, boolean underWay) {
+
+  /** The rewrites that the member's readings show, oldest first. Usually there are none. */
+  static List<Defragmentation> of(MemberWindow member) {
+    MetricsReading last = Lookback.last(member.metrics());
+    if (last == null || isQuiet(first(member), last)) {
+      return List.of();
+    }
+    List<Defragmentation> found = new ArrayList<>();
+    ReadResult<MetricsReading> before = null;
+    ReadResult<MetricsReading> started = null;
+    long from = 0;
+    for (ReadResult<MetricsReading> outcome : member.metrics()) {
+      MetricsReading reading = outcome.answer();
+      if (reading == null) {
+        continue;
+      }
+      Buckets ended = ended(before == null ? null : before.answer(), reading);
+      if (started != null && !isInflight(reading)) {
+        found.add(new Defragmentation(from, outcome.endNanos(), took(started, outcome), false));
+        started = null;
+      } else if (before != null && started == null && ended != null && ended.count() > 0) {
+        found.add(
+            new Defragmentation(before.startNanos(), outcome.endNanos(), ended.mean(), false));
+      }
+      if (started == null && isInflight(reading)) {
+        started = outcome;
+        from = before == null ? outcome.startNanos() : before.startNanos();
+      }
+      before = outcome;
+    }
+    if (started != null && before != null) {
+      found.add(new Defragmentation(from, before.endNanos(), took(started, before), true));
+    }
+    return found;
+  }
+
+  /**
+   * Whether both were surely under way at the same moment. Members are read seconds apart, so the
+   * last reading of one that has ended may still show it when the next one has begun.
+   */
+  public boolean together(Defragmentation other) {
+    return underWay
+        && other.underWay
+        && seenNanos() - other.toNanos <= 0
+        && other.seenNanos() - toNanos <= 0;
+  }
+
+  /** When a reading first showed it under way. */
+  private long seenNanos() {
+    return toNanos - Math.round(seconds * 1e9);
+  }
+
+  /** Whether one of them overlaps the time between the two moments. */
+  public static boolean overlaps(List<Defragmentation> them, long fromNanos, long toNanos) {
+    return them.stream()
+        .anyMatch(each -> fromNanos - each.toNanos <= 0 && each.fromNanos - toNanos <= 0);
+  }
+
+  /** Whether one of them overlaps an event of a step. */
+  public static boolean overlaps(List<Defragmentation> them, Lookback.Step step, double seconds) {
+    return !them.isEmpty()
+        && overlaps(them, step.fromNanos() - Math.round(seconds * 1e9), step.toNanos());
+  }
+
+  /** Whether one of them overlaps a stall of the low-rate probe. */
+  public static boolean overlaps(List<Defragmentation> them, Stall stall, ClusterWindow cluster) {
+    if (them.isEmpty()) {
+      return false;
+    }
+    long from = cluster.nanosAt(stall.at());
+    return overlaps(them, from, from + stall.nanos());
+  }
+
+  private static @Nullable MetricsReading first(MemberWindow member) {
+    for (ReadResult<MetricsReading> outcome : member.metrics()) {
+      if (outcome.answer() != null) {
+        return outcome.answer();
+      }
+    }
+    return null;
+  }
+
+  /** Whether two readings show that there was no rewrite between them. This is the usual case. */
+  private static boolean isQuiet(@Nullable MetricsReading first, MetricsReading last) {
+    if (first == null || isInflight(first) || isInflight(last) || !last.sameProcess(first)) {
+      return false;
+    }
+    Buckets then = first.histogram(EtcdMetric.DEFRAG);
+    Buckets now = last.histogram(EtcdMetric.DEFRAG);
+    return then != null && now != null && then.count() == now.count();
+  }
+
+  private static boolean isInflight(MetricsReading reading) {
+    return reading.value(EtcdMetric.DEFRAG_INFLIGHT) >= 1;
+  }
+
+  private static @Nullable Buckets ended(@Nullable MetricsReading then, MetricsReading now) {
+    return then == null ? null : now.histogramGrowth(EtcdMetric.DEFRAG, then);
+  }
+
+  /**
+   * How long the rewrite took. If the histogram does not have it, this is the time between the two
+   * readings, a lower bound.
+   */
+  private static double took(ReadResult<MetricsReading> from, ReadResult<MetricsReading> to) {
+    MetricsReading first = from.answer();
+    MetricsReading last = to.answer();
+    Buckets ended = last == null ? null : ended(first, last);
+    double seen = (to.startNanos() - from.startNanos()) / 1e9;
+    return ended != null && ended.count() == 1 ? ended.sum() : seen;
+  }
+}

@@ -1,0 +1,73 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the readings of a cluster show, computed once per evaluation and shared by all rules. When
+ * two rules need to know the same thing, it belongs here or in {@link MemberFacts}.
+ *
+ * @param window the readings
+ * @param probe when the probe itself was late
+ * @param members the facts of each watched member
+ * @param quorum how many voters are serving
+ * @param sharedStalls the stalls that several members had at the same moment
+ */
+public record Facts(
+    ClusterWindow window,
+    ProbeLateness probe,
+    List<MemberFacts> members,
+    Quorum quorum,
+    SharedStalls sharedStalls) {
+
+  /** Computes the facts. */
+  public static Facts of(ClusterWindow window) {
+    List<List<PathState>> paths =
+        window.members().stream().map(member -> PathState.of(member, window)).toList();
+    List<MemberFacts> members = new ArrayList<>();
+    for (int i = 0; i < paths.size(); i++) {
+      MemberWindow member = window.members().get(i);
+      List<PathState> inbound =
+          paths.stream().flatMap(List::stream).filter(state -> leadsTo(state, member)).toList();
+      members.add(MemberFacts.of(member, window, paths.get(i), inbound));
+    }
+    return new Facts(
+        window,
+        ProbeLateness.of(window),
+        List.copyOf(members),
+        Quorum.of(members, window),
+        SharedStalls.of(members, window));
+  }
+
+  /** Returns the facts of a member of the window. */
+  public MemberFacts of(MemberWindow member) {
+    return members.stream().filter(facts -> facts.member().is(member)).findFirst().orElseThrow();
+  }
+
+  /** Returns the kernel's view of the path between two members; empty unless one is local. */
+  public List<PathState> pathsBetween(MemberWindow one, MemberWindow other) {
+    return Stream.concat(
+            of(one).paths().stream().filter(state -> leadsTo(state, other)),
+            of(other).paths().stream().filter(state -> leadsTo(state, one)))
+        .toList();
+  }
+
+  /**
+   * Returns whether a member was paused or waited for a CPU during a step of its metrics. Its
+   * fdatasync times then include that wait.
+   *
+   * @param seconds the fdatasync time in question; 0 if any wait counts
+   */
+  public boolean waitedForCpu(MemberWindow member, Lookback.Step step, double seconds) {
+    return of(member).pauses().stream().anyMatch(pause -> pause.overlaps(step))
+        || of(member).lateness().during(step, seconds);
+  }
+
+  private static boolean leadsTo(PathState state, MemberWindow member) {
+    return state.path().peer().equals(member.id());
+  }
+}

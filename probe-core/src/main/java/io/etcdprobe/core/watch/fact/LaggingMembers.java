@@ -1,0 +1,102 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds members that lack committed entries, from the other members' answers. Such a member
+ * confirms no writes, so the quorum has one voter fewer than it seems.
+ */
+public final class LaggingMembers {
+
+  private LaggingMembers() {}
+
+  /**
+   * The member that sends another the whole database, by its latest metrics ({@code
+   * etcd_network_snapshot_send_inflights_total}).
+   *
+   * @param id of the other
+   */
+  public static Optional<MemberWindow> sender(String id, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(member -> latest(member, EtcdMetric.SNAPSHOT_SENDING, id, cluster) > 0)
+        .findFirst();
+  }
+
+  /** Whether a watched member has a connection to it: then its process runs. */
+  public static boolean connected(String id, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .anyMatch(member -> latest(member, EtcdMetric.ACTIVE_PEERS, id, cluster) > 0);
+  }
+
+  private static double latest(
+      MemberWindow member, String family, String id, ClusterWindow cluster) {
+    ReadResult<MetricsReading> last =
+        member.metrics().isEmpty() ? null : member.metrics().getLast();
+    MetricsReading metrics = last == null ? null : last.answer();
+    return last == null
+            || metrics == null
+            || cluster.nowNanos() - last.endNanos() > Lookback.POLL_NANOS
+            || member.id().equals(id)
+        ? 0
+        : metrics.byLabel(family).getOrDefault(id, 0.0);
+  }
+
+  /**
+   * Whether an unreachable member still writes entries, according to the leader: then its process
+   * runs.
+   */
+  public static boolean writes(MemberWindow member, ClusterWindow cluster) {
+    long silent = Lookback.failing(member.raft(), cluster.nowNanos());
+    Long last = null;
+    for (ReadResult<RaftReading> outcome :
+        cluster.leader().map(MemberWindow::raft).orElse(List.of()).reversed()) {
+      // Messages sent before it became unreachable have arrived by then.
+      if (cluster.nowNanos() - outcome.startNanos() > silent - Lookback.SECOND) {
+        return false;
+      }
+      RaftReading raft = outcome.answer();
+      Long match = raft == null || !raft.leads() ? null : raft.match().get(member.id());
+      if (match != null && last != null && match < last) {
+        return true;
+      }
+      last = match == null ? last : match;
+    }
+    return false;
+  }
+
+  /**
+   * Whether a member lacks committed entries and has written nothing for seconds, according to the
+   * leader; false without a leader's answer.
+   */
+  public static boolean standsStill(String id, ClusterWindow cluster) {
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || leader.id().equals(id)) {
+      return false;
+    }
+    Long written = null;
+    for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
+      RaftReading raft = outcome.answer();
+      if (raft == null) {
+        continue;
+      }
+      Long match = raft.leads() ? raft.match().get(id) : null;
+      if (match == null || (written != null && !match.equals(written))) {
+        return false;
+      }
+      written = match;
+      if (cluster.nowNanos() - outcome.endNanos() >= Thresholds.WRITES_WITHIN_NANOS) {
+        return raft.commit() > match;
+      }
+    }
+    return false;
+  }
+}

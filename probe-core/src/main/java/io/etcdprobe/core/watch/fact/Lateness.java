@@ -1,0 +1,190 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * How late a member responds to {@code /debug/vars}, which needs neither the disk nor the quorum.
+ * If it is late while the other members are not, it waits for a CPU. Lateness counts from the
+ * member's fastest recent response, so a distant member is not late.
+ */
+public final class Lateness {
+
+  private final Responses own;
+  private final List<Responses> others;
+  private final boolean comparable;
+  private final boolean everLate;
+  private final long medianNanos;
+  private final long veryLate;
+
+  Lateness(MemberWindow member, ClusterWindow cluster) {
+    own = Responses.of(member, cluster);
+    others =
+        cluster.members().stream()
+            .filter(other -> !other.is(member))
+            .map(other -> Responses.of(other, cluster))
+            .toList();
+    comparable = member.live() && !others.isEmpty();
+    long least = own.fastest + Math.min(Thresholds.LATE_NANOS, Thresholds.DOUBTFUL_NANOS);
+    everLate = member.raft().stream().anyMatch(request -> request.nanos() >= least);
+    long median = own.median(own.forMedian());
+    boolean always =
+        own.late(own.forMedian())
+            && others.stream()
+                .allMatch(
+                    other -> other.median(other.forMedian()) <= median / Thresholds.OUTLIER_FACTOR);
+    medianNanos = always ? median : 0;
+    // The least that is reported is two very late responses.
+    boolean busyHost = ProbeLateness.of(cluster).recentlyExplains(2 * Thresholds.VERY_LATE_NANOS);
+    veryLate =
+        busyHost || others.stream().anyMatch(other -> other.veryLate() > 0) ? 0 : own.veryLate();
+  }
+
+  /** Returns whether this member alone is late all the time. */
+  public boolean always() {
+    return medianNanos > 0;
+  }
+
+  /** Returns the median lateness if the member is {@link #always} late; else 0. */
+  public long medianNanos() {
+    return medianNanos;
+  }
+
+  /** Returns how many recent responses were very late; 0 if the probe or another member was too. */
+  public long veryLate() {
+    return veryLate;
+  }
+
+  /**
+   * Returns whether this member alone was late during a step of its metrics, or all the time around
+   * it.
+   *
+   * @param seconds the time to be explained. Lateness that is negligible beside it does not count
+   */
+  boolean during(Lookback.Step step, double seconds) {
+    if (!comparable || !everLate) {
+      return false;
+    }
+    long late =
+        Math.max(
+            Math.max(Thresholds.DOUBTFUL_NANOS, own.fastest),
+            Math.round(seconds * 1e9 / Thresholds.NEGLIGIBLE_FACTOR));
+    return alone(each -> each.lateWithin(step, late)) || alone(each -> each.lateAround(step));
+  }
+
+  private boolean alone(Predicate<Responses> late) {
+    return late.test(own) && others.stream().noneMatch(late);
+  }
+
+  /**
+   * The requests to one member.
+   *
+   * @param fastest the time of its fastest response
+   * @param comparableNanos for how long another member has responded too; negative if none does.
+   *     The first endpoint is polled before the others are known, while the probe is starting and
+   *     slow
+   */
+  private record Responses(
+      List<ReadResult<RaftReading>> all, long fastest, long nowNanos, long comparableNanos) {
+
+    static Responses of(MemberWindow member, ClusterWindow cluster) {
+      long now = cluster.nowNanos();
+      long comparable =
+          cluster.members().stream()
+              .filter(other -> !other.is(member))
+              .filter(
+                  other ->
+                      other.raft().reversed().stream()
+                          .anyMatch(
+                              last ->
+                                  last.ok() && now - last.endNanos() <= Thresholds.WINDOW_NANOS))
+              .flatMap(other -> other.raft().stream().filter(ReadResult::ok).limit(1))
+              .mapToLong(first -> now - first.startNanos())
+              .max()
+              .orElse(-1);
+      long fastest =
+          member.raft().stream()
+              .filter(ReadResult::ok)
+              .mapToLong(ReadResult::nanos)
+              .min()
+              .orElse(0);
+      return new Responses(member.raft(), fastest, now, comparable);
+    }
+
+    /** Returns the responses of the short window, or of the longer one if those are too few. */
+    List<ReadResult<RaftReading>> forMedian() {
+      List<ReadResult<RaftReading>> responses = recent(Thresholds.SHORT_WINDOW_NANOS);
+      return responses.size() >= Thresholds.ENOUGH_RESPONSES
+          ? responses
+          : recent(Thresholds.WINDOW_NANOS);
+    }
+
+    long median(List<ReadResult<RaftReading>> responses) {
+      return responses.isEmpty() ? 0 : Lookback.median(responses) - fastest;
+    }
+
+    boolean late(List<ReadResult<RaftReading>> responses) {
+      return responses.size() >= Thresholds.ENOUGH_RESPONSES
+          && Lookback.median(responses) >= limit(Thresholds.LATE_NANOS);
+    }
+
+    long veryLate() {
+      long limit = limit(Thresholds.VERY_LATE_NANOS);
+      return recent(Thresholds.VERY_LATE_WINDOW_NANOS).stream()
+          .filter(response -> response.nanos() >= limit)
+          .count();
+    }
+
+    boolean lateWithin(Lookback.Step step, long lateNanos) {
+      for (ReadResult<RaftReading> request : all) {
+        boolean overlaps =
+            request.startNanos() - step.toNanos() < 0 && step.fromNanos() - request.endNanos() < 0;
+        boolean waited =
+            request.error() == null || request.error().kind() == ReadError.Kind.TIMEOUT;
+        if (overlaps && waited && request.nanos() - fastest >= lateNanos) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    boolean lateAround(Lookback.Step step) {
+      long half = Thresholds.SHORT_WINDOW_NANOS / 2;
+      return late(between(step.fromNanos() - half, step.toNanos() + half));
+    }
+
+    /**
+     * Returns the response time that is this late. It is at least twice the fastest one, because
+     * times on a long path vary by that much.
+     */
+    private long limit(long lateNanos) {
+      return fastest + Math.max(lateNanos, fastest);
+    }
+
+    private List<ReadResult<RaftReading>> recent(long windowNanos) {
+      return comparableNanos < 0
+          ? List.of()
+          : between(nowNanos - Math.min(windowNanos, comparableNanos), nowNanos);
+    }
+
+    private List<ReadResult<RaftReading>> between(long fromNanos, long toNanos) {
+      List<ReadResult<RaftReading>> responses = new ArrayList<>();
+      for (ReadResult<RaftReading> request : all) {
+        if (request.ok()
+            && request.endNanos() - fromNanos >= 0
+            && request.startNanos() - toNanos <= 0) {
+          responses.add(request);
+        }
+      }
+      return responses;
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.canstop.EtcdVersion;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Comparator;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many peers a member hears from, counted from its metrics alone.
+ *
+ * <p>Followers exchange no Raft messages, so a broken link between two of them has no effect until
+ * the leader fails. After a silent cut, {@code etcd_network_active_peers} stays at 1 for minutes.
+ * But each peer sends a link heartbeat on each of its two streams every 5/3 seconds
+ * (rafthttp/stream.go), and etcd counts their bytes in {@code
+ * etcd_network_peer_received_bytes_total{From="0"}}. So the growth of that counter bounds the
+ * number of live links, although it does not say which they are.
+ *
+ * @param atLeast the number of peers that were certainly heard between the two readings
+ * @param atMost the number of peers that can have been heard all that time
+ * @param sinceNanos when the first of the two readings was requested, monotonic
+ */
+public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
+
+  private static final double PERIOD_NANOS = 5e9 / 3;
+  private static final int STREAMS = 2;
+
+  /** The sender of a link heartbeat, which names none. */
+  private static final String NOBODY = "0";
+
+  /** The encoded size of an empty raftpb.Message in bytes, by minor version. */
+  private static final Map<String, Integer> BYTES =
+      Map.of("3.4", 30, "3.5", 30, "3.6", 20, "3.7", 2);
+
+  /** Long enough to tell six links from five. */
+  private static final long LONGEST_NANOS = 25 * Lookback.SECOND;
+
+  /**
+   * Counts over the shortest recent time that settles the number, because a longer one could hide a
+   * new cut.
+   *
+   * @param expected the number of peers that should be heard
+   * @return null without two readings of the same process, or for an unknown version of etcd
+   */
+  public static @Nullable LinkHeartbeats of(MemberWindow member, int expected) {
+    ReadResult<MetricsReading> latest =
+        member.metrics().isEmpty() ? null : member.metrics().getLast();
+    MetricsReading last = latest == null ? null : latest.answer();
+    Integer bytes = BYTES.get(EtcdVersion.seriesOf(member.version()));
+    if (latest == null || last == null || bytes == null) {
+      return null;
+    }
+    LinkHeartbeats counted = null;
+    for (int i = member.metrics().size() - 2; i >= 0; i--) {
+      ReadResult<MetricsReading> earlier = member.metrics().get(i);
+      MetricsReading first = earlier.answer();
+      long longest = latest.endNanos() - earlier.startNanos();
+      if (first == null
+          || !last.sameProcess(first)
+          || (counted != null && longest > LONGEST_NANOS)) {
+        break;
+      }
+      Double received = last.growthByLabel(EtcdMetric.PEER_RECEIVED_BYTES, first).get(NOBODY);
+      if (received == null) {
+        break;
+      }
+      double ticks = received / bytes / STREAMS;
+      double mostPerLink = Math.floor((longest + Thresholds.LINK_JITTER_NANOS) / PERIOD_NANOS) + 1;
+      long shortest = latest.startNanos() - earlier.endNanos();
+      // One heartbeat may be late.
+      double leastPerLink =
+          Math.floor(Math.min(shortest / PERIOD_NANOS, leastSent(last, first) / bytes / STREAMS))
+              - 1;
+      int atLeast = (int) Math.ceil(ticks / mostPerLink);
+      int atMost = leastPerLink < 1 ? Integer.MAX_VALUE : (int) (ticks / leastPerLink);
+      if (counted == null || atLeast > counted.atLeast || atMost < counted.atMost) {
+        counted = new LinkHeartbeats(Math.min(atLeast, atMost), atMost, earlier.startNanos());
+      }
+      if (atLeast >= Math.min(expected, atMost)) {
+        break;
+      }
+    }
+    return counted;
+  }
+
+  /**
+   * Returns the fewest bytes that the member sent to a connected peer. They show it if {@code
+   * --raft-read-timeout} has made the heartbeats rarer.
+   */
+  private static double leastSent(MetricsReading last, MetricsReading first) {
+    return last.growthByLabel(EtcdMetric.PEER_SENT_BYTES, first).values().stream()
+        .filter(sent -> sent > 0)
+        .min(Comparator.naturalOrder())
+        .orElse(0.0);
+  }
+
+  /**
+   * Returns whether a member's latest metrics show that it has no connection to a peer. etcd has no
+   * series for a peer that it has not reached since it started.
+   */
+  public static boolean disconnected(MemberWindow member, String peerId) {
+    MetricsReading last = Lookback.last(member.metrics());
+    Map<String, Double> active = last == null ? Map.of() : last.byLabel(EtcdMetric.ACTIVE_PEERS);
+    return !active.isEmpty() && active.getOrDefault(peerId, 0.0) == 0;
+  }
+
+  /**
+   * Returns whether the kernel on the member's machine has received nothing from a peer for longer
+   * than the time between two heartbeats. Always false for a member on another machine.
+   */
+  public static boolean silent(MemberFacts member, String peerId) {
+    return member.paths().stream()
+        .map(PathState::path)
+        .anyMatch(path -> path.peer().equals(peerId) && path.silentNanos() > 1.5 * PERIOD_NANOS);
+  }
+}

@@ -1,0 +1,216 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether a member is unreachable, cut off, starting or unresponsive. */
+final class Liveness {
+
+  private Liveness() {}
+
+  /** Returns why the probe cannot connect to a member; null if it can. */
+  static @Nullable ReadError unreachable(MemberWindow member, ClusterWindow cluster) {
+    ReadError raft = error(member.raft());
+    ReadError status = error(member.status());
+    boolean gone =
+        gone(raft, member)
+            && (member.status().isEmpty()
+                || gone(status, member)
+                // If the port is closed, gRPC may still be trying to connect.
+                || (status != null && status.kind() == ReadError.Kind.NO_CONNECTION));
+    return gone && lasting(member, cluster) ? raft : null;
+  }
+
+  private static boolean lasting(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.failures(member.raft()) > 1
+        && Lookback.failing(member.raft(), cluster.nowNanos()) >= Thresholds.OUTAGE_NANOS;
+  }
+
+  /** Whether no answer is usable because of the probe's configuration. */
+  static boolean misconfigured(MemberWindow member, ClusterWindow cluster) {
+    ReadError raft = error(member.raft());
+    return raft != null
+        && !gone(raft, member)
+        && raft.kind() != ReadError.Kind.TIMEOUT
+        && lasting(member, cluster)
+        && Lookback.last(member.status()) == null
+        && Lookback.last(member.metrics()) == null
+        && Lookback.last(member.canary().linearizable()) == null
+        && Lookback.last(member.canary().serializable()) == null
+        && Lookback.last(member.canary().puts()) == null
+        && error(member.status()) != null;
+  }
+
+  private static <T> @Nullable ReadError error(List<ReadResult<T>> outcomes) {
+    return outcomes.isEmpty() ? null : outcomes.getLast().error();
+  }
+
+  private static boolean gone(@Nullable ReadError error, MemberWindow member) {
+    return error != null
+        && switch (error.kind()) {
+          case REFUSED, NO_ROUTE, UNRESOLVABLE, UNAVAILABLE, NO_CONNECTION -> true;
+          case OTHER -> member.everAnswered();
+          case TIMEOUT,
+              TLS,
+              UNAUTHENTICATED,
+              FORBIDDEN,
+              NOT_ETCD,
+              GARBAGE,
+              TOO_LARGE,
+              NO_SPACE,
+              CORRUPT ->
+              false;
+        };
+  }
+
+  /** Whether it answers but has no leader, while others follow one. */
+  static boolean cutOff(MemberWindow member, ClusterWindow cluster) {
+    return leaderless(member, cluster) && othersFollow(member, cluster);
+  }
+
+  /**
+   * Whether it has had no leader for a while. One such answer is not enough: it may date from an
+   * election that is over.
+   */
+  static boolean leaderless(MemberWindow member, ClusterWindow cluster) {
+    ReadResult<RaftReading> first = firstLeaderless(member);
+    return first != null
+        && cluster.nowNanos() - first.startNanos() >= Thresholds.OUTAGE_NANOS
+        && member.raft().getLast().startNanos() - first.startNanos() >= Thresholds.OUTAGE_NANOS / 2
+        && Lookback.fresh(member.raft(), cluster.nowNanos()) != null;
+  }
+
+  /** The first of the latest answers without a leader; null if there are none. */
+  private static @Nullable ReadResult<RaftReading> firstLeaderless(MemberWindow member) {
+    ReadResult<RaftReading> first = null;
+    for (int i = member.raft().size() - 1; i >= 0; i--) {
+      ReadResult<RaftReading> outcome = member.raft().get(i);
+      RaftReading raft = outcome.answer();
+      if (raft == null || raft.hasLeader()) {
+        break;
+      }
+      first = outcome;
+    }
+    return first;
+  }
+
+  /**
+   * Whether another member leads a quorum, by answers since this one has had no leader. During an
+   * election no member leads, and older answers do not count.
+   */
+  private static boolean othersFollow(MemberWindow member, ClusterWindow cluster) {
+    ReadResult<RaftReading> first = firstLeaderless(member);
+    if (first == null) {
+      return false;
+    }
+    int follow = 0;
+    boolean led = false;
+    for (MemberWindow other : cluster.members()) {
+      RaftReading raft = Lookback.fresh(other.raft(), cluster.nowNanos());
+      if (raft != null
+          && other.raft().getLast().startNanos() - first.endNanos() >= 0
+          && !other.is(member)) {
+        follow += raft.hasLeader() ? 1 : 0;
+        led |= raft.leads();
+      }
+    }
+    return led && follow >= cluster.quorum();
+  }
+
+  /**
+   * Returns whether a member has just started or joined. A member responds late while it reads its
+   * log. One that waits for a quorum or for its data does not respond at all, although its port is
+   * open.
+   */
+  static boolean starting(MemberWindow member, ClusterWindow cluster) {
+    return (!member.everAnswered() && joined(member, cluster))
+        || waitsForASnapshot(member, cluster)
+        || LaggingMembers.writes(member, cluster)
+        || Lookback.startedWithin(member.raft(), cluster.nowNanos(), Thresholds.STARTING_NANOS);
+  }
+
+  /**
+   * Returns whether a member accepts connections but responds to nothing. The first request that
+   * times out used an old connection, so the path may be cut. A second one, on a new connection, or
+   * a response from another member shows that it is not. A timeout that is shorter than a heartbeat
+   * interval shows nothing.
+   */
+  static boolean unresponsive(MemberWindow member, ClusterWindow cluster) {
+    long silent = Lookback.failing(member.raft(), cluster.nowNanos());
+    return timesOut(member.raft())
+        && member.raft().getLast().nanos() >= cluster.timing(member).heartbeatNanos()
+        && silent(member.status())
+        && silent >= Thresholds.OUTAGE_NANOS
+        && (Lookback.failures(member.raft()) > 1
+            || anotherAnswers(member, cluster, cluster.nowNanos() - silent))
+        && !ProbeLateness.of(cluster).explains(member.raft().getLast());
+  }
+
+  /**
+   * Whether a snapshot is sent to a member that does not answer, or was a moment ago. A new member
+   * does not answer until it has loaded its data. A member that replaces another has the endpoint
+   * of that one, and an id that is not known yet.
+   */
+  private static boolean waitsForASnapshot(MemberWindow member, ClusterWindow cluster) {
+    if (Lookback.fresh(member.raft(), cluster.nowNanos()) != null) {
+      return false;
+    }
+    Set<String> answering = new HashSet<>();
+    for (MemberWindow other : cluster.members()) {
+      if (Lookback.fresh(other.raft(), cluster.nowNanos()) != null) {
+        answering.add(other.id());
+      }
+    }
+    return cluster.members().stream()
+        .flatMap(other -> other.metrics().stream())
+        .filter(result -> cluster.nowNanos() - result.endNanos() <= Thresholds.STARTING_NANOS)
+        .map(ReadResult::answer)
+        .filter(Objects::nonNull)
+        .flatMap(metrics -> metrics.byLabel(EtcdMetric.SNAPSHOT_SENDING).entrySet().stream())
+        .anyMatch(to -> to.getValue() > 0 && !answering.contains(to.getKey()));
+  }
+
+  /** Whether it was first polled within the window, and well after another member. */
+  private static boolean joined(MemberWindow member, ClusterWindow cluster) {
+    if (member.raft().isEmpty()) {
+      return false;
+    }
+    long first = member.raft().getFirst().startNanos();
+    return cluster.nowNanos() - first <= Thresholds.STARTING_NANOS
+        && cluster.members().stream()
+            .filter(other -> !other.raft().isEmpty())
+            .anyMatch(
+                other -> first - other.raft().getFirst().startNanos() >= Thresholds.FRESH_NANOS);
+  }
+
+  private static boolean anotherAnswers(MemberWindow member, ClusterWindow cluster, long since) {
+    return cluster.members().stream()
+        .filter(other -> !other.is(member))
+        .flatMap(other -> other.raft().stream())
+        .anyMatch(answer -> answer.ok() && answer.startNanos() - since > 0);
+  }
+
+  private static <T> boolean timesOut(List<ReadResult<T>> outcomes) {
+    ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
+    return error != null && error.kind() == ReadError.Kind.TIMEOUT;
+  }
+
+  /** Over gRPC, a member that accepts connections but sends nothing may look like no connection. */
+  private static boolean silent(List<ReadResult<StatusReading>> outcomes) {
+    ReadError error = outcomes.isEmpty() ? null : outcomes.getLast().error();
+    return error != null
+        && (error.kind() == ReadError.Kind.TIMEOUT || error.kind() == ReadError.Kind.NO_CONNECTION);
+  }
+}

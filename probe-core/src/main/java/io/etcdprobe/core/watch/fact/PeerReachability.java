@@ -1,0 +1,187 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether the other members reach a member that the probe does not reach.
+ *
+ * <p>The best source is the leader: it has the last written entry of each follower ({@code match}
+ * of raft's progress). A follower is alive if it has written entries that are newer than its last
+ * answer to the probe. Otherwise the watched members' gauges of connections count ({@code
+ * etcd_network_active_peers}). From etcd 3.5.0 to 3.7.1 that gauge stays at 1 for minutes when
+ * packets are dropped silently, so a 1 does not count if the member lags.
+ */
+public enum PeerReachability {
+  /** Other members reach it. */
+  REACHED,
+  /** No watched member reaches it. */
+  UNREACHED,
+  /** No watched member has data on it. */
+  UNKNOWN;
+
+  /** The reachability of a watched member, by the others' answers since it stopped answering. */
+  public static PeerReachability of(MemberWindow member, ClusterWindow cluster) {
+    long silent = Lookback.failing(member.raft(), cluster.nowNanos());
+    return of(
+        member.id(),
+        cluster.nowNanos() - Math.min(silent, 2 * Thresholds.WRITES_WITHIN_NANOS),
+        cluster);
+  }
+
+  /** The reachability of a member that is not watched, by the others' recent answers. */
+  public static PeerReachability of(MemberInfo unwatched, ClusterWindow cluster) {
+    return of(unwatched.id(), cluster.nowNanos() - 2 * Thresholds.WRITES_WITHIN_NANOS, cluster);
+  }
+
+  private static PeerReachability of(String member, long since, ClusterWindow cluster) {
+    if (member.isEmpty()) {
+      return UNKNOWN;
+    }
+    if (LaggingMembers.sender(member, cluster).isPresent()) {
+      return REACHED;
+    }
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null) {
+      return leads(member, cluster, since) ? REACHED : byConnections(member, cluster, since);
+    }
+    Progress progress = Progress.of(member, leader, since);
+    if (progress.writes()) {
+      return REACHED;
+    }
+    if (progress.behind()
+        && cluster.nowNanos() - progress.stillSince() >= Thresholds.WRITES_WITHIN_NANOS) {
+      return UNREACHED;
+    }
+    PeerReachability connected = byConnections(member, cluster, since);
+    return connected == REACHED && progress.behind() ? UNKNOWN : connected;
+  }
+
+  /**
+   * Whether the cluster has decided something since this member stopped answering: another member
+   * answered a request that needs the quorum, or the leader committed entries. The latter also
+   * shows it to a probe without rights.
+   */
+  public static boolean quorumWorksWithout(MemberWindow member, ClusterWindow cluster) {
+    return quorumWorks(cluster, since(member, cluster));
+  }
+
+  private static long since(MemberWindow member, ClusterWindow cluster) {
+    return cluster.nowNanos() - Lookback.failing(member.raft(), cluster.nowNanos());
+  }
+
+  private static boolean quorumWorks(ClusterWindow cluster, long since) {
+    for (MemberWindow member : cluster.members()) {
+      if (answeredSince(member.canary().puts(), since, cluster.nowNanos())
+          || answeredSince(member.canary().linearizable(), since, cluster.nowNanos())) {
+        return true;
+      }
+    }
+    return commits(cluster, since);
+  }
+
+  private static boolean answeredSince(List<ReadResult<Long>> outcomes, long since, long now) {
+    return Lookback.decided(outcomes, now) && outcomes.getLast().startNanos() - since > 0;
+  }
+
+  private static boolean commits(ClusterWindow cluster, long since) {
+    long latest = -1;
+    for (ReadResult<RaftReading> outcome :
+        cluster.leader().map(MemberWindow::raft).orElse(List.of()).reversed()) {
+      RaftReading raft = outcome.answer();
+      if (raft == null || !raft.leads() || outcome.startNanos() - since <= 0) {
+        return false;
+      }
+      if (raft.commit() < latest) {
+        return true;
+      }
+      latest = Math.max(latest, raft.commit());
+    }
+    return false;
+  }
+
+  /** Whether watched members follow this member, and requests that need the quorum are answered. */
+  private static boolean leads(String member, ClusterWindow cluster, long since) {
+    if (!quorumWorks(cluster, since)) {
+      return false;
+    }
+    for (MemberWindow other : cluster.members()) {
+      RaftReading raft = Lookback.fresh(other.raft(), cluster.nowNanos());
+      if (raft != null && raft.leaderId().equals(member)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * How far a member has written its log, according to the leader.
+   *
+   * @param writes whether it has written an entry that is newer than its last answer
+   * @param behind whether it lacks entries that are committed
+   * @param stillSince since when its last written entry has been the same, monotonic
+   */
+  private record Progress(boolean writes, boolean behind, long stillSince) {
+
+    static Progress of(String member, MemberWindow leader, long since) {
+      long written = -1;
+      long committed = 0;
+      long stillSince = 0;
+      long committedThen = Long.MAX_VALUE;
+      for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
+        RaftReading raft = outcome.answer();
+        Long match = raft == null || !raft.leads() ? null : raft.match().get(member);
+        if (raft == null || match == null) {
+          break;
+        }
+        if (written < 0) {
+          written = match;
+          committed = raft.commit();
+        }
+        if (match == written) {
+          stillSince = outcome.endNanos();
+        }
+        if (outcome.startNanos() - since < 0) {
+          break;
+        }
+        committedThen = raft.commit();
+      }
+      if (written < 0) {
+        return new Progress(false, false, 0);
+      }
+      return new Progress(written > committedThen, committed > written, stillSince);
+    }
+  }
+
+  private static PeerReachability byConnections(String member, ClusterWindow cluster, long since) {
+    boolean connected = false;
+    boolean apart = false;
+    for (MemberWindow other : cluster.members()) {
+      Double connections = other.id().equals(member) ? null : connections(other, member, since);
+      connected |= connections != null && connections > 0;
+      apart |= connections != null && connections == 0;
+    }
+    return connected ? REACHED : apart ? UNREACHED : UNKNOWN;
+  }
+
+  /** The connections on the latest page; null if that was requested before {@code since}. */
+  private static @Nullable Double connections(MemberWindow from, String to, long since) {
+    if (from.metrics().isEmpty()) {
+      return null;
+    }
+    ReadResult<MetricsReading> latest = from.metrics().getLast();
+    MetricsReading metrics = latest.answer();
+    return metrics == null || latest.startNanos() - since < 0
+        ? null
+        : metrics.byLabel(EtcdMetric.ACTIVE_PEERS).get(to);
+  }
+}

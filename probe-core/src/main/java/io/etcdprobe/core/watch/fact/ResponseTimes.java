@@ -1,0 +1,129 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Recent requests to a member over all connections, and the delays of their answers. */
+final class ResponseTimes {
+
+  /** The connection of a request. A lost packet delays everything on it. */
+  enum Connection {
+    RAFT,
+    METRICS,
+    GRPC
+  }
+
+  /**
+   * A request and its end.
+   *
+   * @param direct whether its answer needs neither the disk nor the quorum
+   * @param lateNanos how much longer it took than the quickest of its kind
+   */
+  record Request(
+      Connection connection,
+      boolean direct,
+      long startNanos,
+      long endNanos,
+      End end,
+      long lateNanos) {}
+
+  /** How a request ended. */
+  enum End {
+    /** The process answered, perhaps with an error. */
+    ANSWERED,
+    /** Nothing came in time. */
+    SILENT,
+    /** The process was gone, or the connection broke. */
+    GONE
+  }
+
+  private ResponseTimes() {}
+
+  /** All requests to a member, in the order in which they ended. */
+  static List<Request> of(MemberWindow member) {
+    List<Request> requests = unsorted(member);
+    requests.sort(
+        Comparator.comparingLong(Request::endNanos).thenComparingLong(Request::startNanos));
+    return requests;
+  }
+
+  /** Returns all requests to a member, in any order. */
+  static List<Request> unsorted(MemberWindow member) {
+    List<Request> requests = new ArrayList<>();
+    if (member.live()) {
+      add(member.raft(), Connection.RAFT, true, requests);
+    }
+    add(member.metrics(), Connection.METRICS, true, requests);
+    add(member.status(), Connection.GRPC, true, requests);
+    add(member.canary().serializable(), Connection.GRPC, false, requests);
+    add(member.canary().linearizable(), Connection.GRPC, false, requests);
+    add(member.canary().puts(), Connection.GRPC, false, requests);
+    return requests;
+  }
+
+  private static <T> void add(
+      List<ReadResult<T>> outcomes, Connection connection, boolean direct, List<Request> requests) {
+    long best = Long.MAX_VALUE;
+    for (ReadResult<T> outcome : outcomes) {
+      best = outcome.ok() ? Math.min(best, outcome.nanos()) : best;
+    }
+    int answers = 0;
+    for (ReadResult<T> outcome : outcomes) {
+      answers += outcome.ok() ? 1 : 0;
+      boolean settled = answers > Thresholds.WARM_UP_RESPONSES;
+      requests.add(
+          new Request(
+              connection,
+              direct,
+              outcome.startNanos(),
+              outcome.endNanos(),
+              end(outcome.error()),
+              settled && outcome.nanos() > best ? outcome.nanos() - best : 0));
+    }
+  }
+
+  private static End end(@Nullable ReadError error) {
+    if (error == null) {
+      return End.ANSWERED;
+    }
+    return switch (error.kind()) {
+      case TIMEOUT -> End.SILENT;
+      case REFUSED, NO_ROUTE, NO_CONNECTION, UNRESOLVABLE, TLS, OTHER -> End.GONE;
+      case UNAUTHENTICATED,
+          FORBIDDEN,
+          NOT_ETCD,
+          GARBAGE,
+          TOO_LARGE,
+          UNAVAILABLE,
+          NO_SPACE,
+          CORRUPT ->
+          End.ANSWERED;
+    };
+  }
+
+  /** The number of connections of the requests. */
+  static int connections(List<Request> requests) {
+    Set<Connection> connections = EnumSet.noneOf(Connection.class);
+    requests.forEach(request -> connections.add(request.connection));
+    return connections.size();
+  }
+
+  /** Returns whether a request that needs neither disk nor quorum took this long. A fast check. */
+  static boolean anyLate(MemberWindow member, long nanos) {
+    return (member.live() && anyLate(member.raft(), nanos))
+        || anyLate(member.metrics(), nanos)
+        || anyLate(member.status(), nanos);
+  }
+
+  private static <T> boolean anyLate(List<ReadResult<T>> results, long nanos) {
+    return results.stream().anyMatch(result -> result.nanos() >= nanos);
+  }
+}

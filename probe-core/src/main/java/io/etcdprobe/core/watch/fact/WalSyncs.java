@@ -1,0 +1,116 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+
+/** Reads the histograms of a member's WAL fdatasyncs. */
+public final class WalSyncs {
+
+  /** The bucket bound above the 10ms that etcd recommends for the fdatasync p99 (faq.md). */
+  public static final double SLOW_SECONDS = 0.016;
+
+  /** The second bucket bound above the 25ms that etcd recommends for backend commits (faq.md). */
+  public static final double SLOW_COMMIT_SECONDS = 0.064;
+
+  /** An fdatasync and the commit of what it made durable may lie one step apart. */
+  private static final int ENOUGH_STEPS = 3;
+
+  private WalSyncs() {}
+
+  /** Returns whether the command line of a member has {@code --unsafe-no-fsync}. */
+  public static boolean disabledByFlag(MemberWindow member) {
+    if (member.local().start() != null) {
+      return member.local().start().unsafe();
+    }
+    RaftReading raft = Lookback.last(member.raft());
+    return raft != null && raft.unsafe();
+  }
+
+  /** Returns whether a member commits entries without any fdatasync. */
+  static boolean neverSyncs(MemberWindow member, ClusterWindow cluster) {
+    List<MetricsReading> readings =
+        Lookback.answers(
+            member.metrics(), cluster.nowNanos(), (ENOUGH_STEPS + 1) * Lookback.POLL_NANOS);
+    int committing = 0;
+    for (int i = 1; i < readings.size(); i++) {
+      MetricsReading now = readings.get(i);
+      MetricsReading before = readings.get(i - 1);
+      Buckets syncs = now.histogram(EtcdMetric.WAL_FSYNC);
+      Buckets earlier = before.histogram(EtcdMetric.WAL_FSYNC);
+      if (syncs == null || earlier == null || !now.sameProcess(before)) {
+        committing = 0;
+      } else if (syncs.count() != earlier.count()) {
+        return false;
+      } else if (now.growth(EtcdMetric.PROPOSALS_COMMITTED, before) > 0) {
+        committing++;
+      }
+    }
+    return committing >= ENOUGH_STEPS;
+  }
+
+  /** Returns the length of a member's longest recent fdatasync, in seconds; 0 without any. */
+  static double longestSeconds(MemberWindow member, ClusterWindow cluster) {
+    double longest = 0;
+    for (Lookback.Step step :
+        Lookback.steps(
+            member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)) {
+      // The exact estimate reads all other steps, which is not worth it for a fast one.
+      boolean fast = step.events().slowestOver() <= SLOW_SECONDS;
+      longest =
+          Math.max(
+              longest,
+              fast
+                  ? step.events().slowestAbout()
+                  : Lookback.slowest(member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), step));
+    }
+    return longest;
+  }
+
+  /**
+   * Returns whether the sidecar's own write shows that a member waits for its disk. Either that
+   * write hangs now, or it hung for at least half of the member's present silence and of each
+   * recent pause.
+   */
+  static boolean blockedOnDisk(MemberWindow member, ClusterWindow cluster, List<Pause> pauses) {
+    DiskProbeReport probe = member.local().probe();
+    if (probe == null) {
+      return false;
+    }
+    long now = cluster.nowNanos();
+    long hanging = probe.underWayNanos();
+    if (hanging >= cluster.timing(member).lateHeartbeatNanos()
+        && !ProbeLateness.of(cluster).explains(now - hanging, now, hanging)) {
+      return true;
+    }
+    long silent = Lookback.unanswered(member.raft(), now);
+    List<Pause> recent = pauses.stream().filter(pause -> pause.recent(now)).toList();
+    return (silent > 0 || !recent.isEmpty())
+        && (silent == 0 || stalledDuring(probe, cluster, now, silent))
+        && recent.stream()
+            .allMatch(
+                pause -> stalledDuring(probe, cluster, pause.toNanos(), pause.atLeastNanos()));
+  }
+
+  private static boolean stalledDuring(
+      DiskProbeReport probe, ClusterWindow cluster, long toNanos, long nanos) {
+    for (Stall stall : probe.lastStalls()) {
+      // Relative to the end of the period.
+      long start = cluster.nanosAt(stall.at()) - toNanos;
+      long overlap = Math.min(start + stall.nanos(), 0) - Math.max(start, -nanos);
+      if (stall.origin() == StallOrigin.DISK && overlap >= nanos / 2) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,63 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.database.CompactionRule;
+import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
+import io.etcdprobe.core.watch.rule.database.DivergenceRule;
+import io.etcdprobe.core.watch.rule.database.MaintenanceRule;
+import io.etcdprobe.core.watch.rule.database.QuotaRule;
+import io.etcdprobe.core.watch.rule.disk.DiskHangRule;
+import io.etcdprobe.core.watch.rule.disk.DiskSlowRule;
+import io.etcdprobe.core.watch.rule.disk.DiskStallRule;
+import io.etcdprobe.core.watch.rule.disk.DurabilityRule;
+import io.etcdprobe.core.watch.rule.disk.SharedStallRule;
+import io.etcdprobe.core.watch.rule.disk.VolumeRule;
+import io.etcdprobe.core.watch.rule.network.NetworkRule;
+import io.etcdprobe.core.watch.rule.network.PathRule;
+import io.etcdprobe.core.watch.rule.network.PeerLinkRule;
+import io.etcdprobe.core.watch.rule.network.RoundTripRule;
+import io.etcdprobe.core.watch.rule.process.ClockRule;
+import io.etcdprobe.core.watch.rule.process.CpuRule;
+import io.etcdprobe.core.watch.rule.process.HostRule;
+import io.etcdprobe.core.watch.rule.process.LoadRule;
+import io.etcdprobe.core.watch.rule.process.PauseRule;
+import io.etcdprobe.core.watch.rule.process.VersionRule;
+import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
+import io.etcdprobe.core.watch.rule.raft.MembershipRule;
+import io.etcdprobe.core.watch.rule.raft.RaftRule;
+import io.etcdprobe.core.watch.rule.raft.ServingRule;
+import java.util.List;
+
+/** All rules. Their order does not matter. */
+public final class Rules {
+
+  public static final List<Rule> ALL =
+      List.of(
+          new AvailabilityRule(),
+          new MembershipRule(),
+          new ServingRule(),
+          new DefragmentationRule(),
+          new MaintenanceRule(),
+          new CpuRule(),
+          new HostRule(),
+          new PauseRule(),
+          new DurabilityRule(),
+          new VolumeRule(),
+          new SharedStallRule(),
+          new DiskStallRule(),
+          new DiskHangRule(),
+          new DiskSlowRule(),
+          new PathRule(),
+          new PeerLinkRule(),
+          new RoundTripRule(),
+          new NetworkRule(),
+          new RaftRule(),
+          new QuotaRule(),
+          new CompactionRule(),
+          new DivergenceRule(),
+          new LoadRule(),
+          new ClockRule(),
+          new VersionRule());
+
+  private Rules() {}
+}

@@ -1,0 +1,122 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A row of the {@link SuppressionTable}. While one of its causes is present, its effects are not
+ * reported.
+ *
+ * @param scope where the cause and the effect must be
+ * @param conditions what else must be true, all of it
+ * @param lingers whether the cause still counts for a while after its finding has ended. Rules look
+ *     back, so they see an effect for longer than its cause lasts
+ * @param escalates whether the cause becomes critical when it suppresses a critical effect
+ * @param reason one sentence for {@code watch --why}
+ */
+public record Suppression(
+    Set<Cause> causes,
+    Set<Cause> effects,
+    Scope scope,
+    List<Condition> conditions,
+    boolean lingers,
+    boolean escalates,
+    String reason) {
+
+  /** Where the cause of a row is. */
+  public enum Scope {
+    /** On the same member as the effect. */
+    SAME_MEMBER,
+    /** On the leader, while the effect is elsewhere. */
+    LEADER,
+    /** On the whole cluster, while the effect is on a member. */
+    CLUSTER
+  }
+
+  /** A further requirement of a row. */
+  public enum Condition {
+    /** The cause is a warning or critical. */
+    CAUSE_IS_WARNING,
+    /** The cause is at least as severe as the effect. */
+    CAUSE_IS_AS_SEVERE,
+    /** The cause can lengthen the fdatasync times that the member reports. */
+    CAUSE_DISTORTS_FSYNC_TIMES,
+    /** The cause was measured directly, and the sidecar's own write hung when etcd was silent. */
+    BLOCKED_ON_DISK,
+    /** The effect was inferred, not measured directly. */
+    EFFECT_IS_INFERRED;
+
+    private boolean holds(Suspicion cause, Suspicion effect, Facts facts) {
+      return switch (this) {
+        case CAUSE_IS_WARNING -> cause.severity() != Severity.INFO;
+        case CAUSE_IS_AS_SEVERE -> cause.severity().compareTo(effect.severity()) >= 0;
+        case CAUSE_DISTORTS_FSYNC_TIMES -> !cause.unrelatedToDisk();
+        case BLOCKED_ON_DISK ->
+            cause.measured()
+                && facts.members().stream()
+                    .anyMatch(
+                        each ->
+                            each.blockedOnDisk() && each.member().name().equals(cause.member()));
+        case EFFECT_IS_INFERRED -> !effect.measured();
+      };
+    }
+  }
+
+  /** Returns a row for a cause and an effect on the same member, without conditions. */
+  static Suppression row(Set<Cause> causes, Set<Cause> effects) {
+    return new Suppression(causes, effects, Scope.SAME_MEMBER, List.of(), false, false, "");
+  }
+
+  Suppression on(Scope where) {
+    return new Suppression(causes, effects, where, conditions, lingers, escalates, reason);
+  }
+
+  Suppression when(Condition... all) {
+    return new Suppression(causes, effects, scope, List.of(all), lingers, escalates, reason);
+  }
+
+  Suppression lingering() {
+    return new Suppression(causes, effects, scope, conditions, true, escalates, reason);
+  }
+
+  Suppression escalating() {
+    return new Suppression(causes, effects, scope, conditions, lingers, true, reason);
+  }
+
+  Suppression because(String why) {
+    return new Suppression(causes, effects, scope, conditions, lingers, escalates, why);
+  }
+
+  /** Returns whether this row lets one suspicion suppress another. */
+  boolean applies(Suspicion cause, Suspicion effect, Facts facts) {
+    return causes.contains(cause.cause())
+        && effects.contains(effect.cause())
+        && inScope(cause.member(), effect.member(), facts)
+        && severeEnough(cause, effect)
+        && conditions.stream().allMatch(condition -> condition.holds(cause, effect, facts));
+  }
+
+  private boolean inScope(String cause, String effect, Facts facts) {
+    return switch (scope) {
+      case SAME_MEMBER -> cause.equals(effect);
+      case LEADER ->
+          !cause.equals(effect)
+              && facts.window().leader().filter(leader -> leader.name().equals(cause)).isPresent();
+      case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);
+    };
+  }
+
+  /**
+   * Applies to every row: a notice never hides a critical effect, and a warning hides only an
+   * inferred one.
+   */
+  private static boolean severeEnough(Suspicion cause, Suspicion effect) {
+    Severity needed = effect.measured() ? Severity.CRITICAL : Severity.WARNING;
+    return effect.severity() != Severity.CRITICAL || cause.severity().compareTo(needed) >= 0;
+  }
+}

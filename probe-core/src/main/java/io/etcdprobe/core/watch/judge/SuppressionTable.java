@@ -1,0 +1,180 @@
+package io.etcdprobe.core.watch.judge;
+
+import static io.etcdprobe.core.finding.Cause.CPU_STARVED;
+import static io.etcdprobe.core.finding.Cause.DEFRAGMENTATION;
+import static io.etcdprobe.core.finding.Cause.DISK_SLOW;
+import static io.etcdprobe.core.finding.Cause.DISK_STALL;
+import static io.etcdprobe.core.finding.Cause.FOLLOWER_LAGGING;
+import static io.etcdprobe.core.finding.Cause.MAINTENANCE;
+import static io.etcdprobe.core.finding.Cause.MEMBER_DOWN;
+import static io.etcdprobe.core.finding.Cause.NETWORK_LOSS;
+import static io.etcdprobe.core.finding.Cause.NETWORK_MTU;
+import static io.etcdprobe.core.finding.Cause.NETWORK_PARTITION;
+import static io.etcdprobe.core.finding.Cause.NETWORK_SLOW;
+import static io.etcdprobe.core.finding.Cause.NOT_REACHABLE;
+import static io.etcdprobe.core.finding.Cause.NOT_SERVING;
+import static io.etcdprobe.core.finding.Cause.NO_LEADER;
+import static io.etcdprobe.core.finding.Cause.OVERLOAD;
+import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
+import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
+import static io.etcdprobe.core.finding.Cause.SLOW_REQUESTS;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.BLOCKED_ON_DISK;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_DISTORTS_FSYNC_TIMES;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_AS_SEVERE;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_WARNING;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.EFFECT_IS_INFERRED;
+import static io.etcdprobe.core.watch.judge.Suppression.Scope.CLUSTER;
+import static io.etcdprobe.core.watch.judge.Suppression.Scope.LEADER;
+import static io.etcdprobe.core.watch.judge.Suppression.row;
+
+import io.etcdprobe.core.finding.Cause;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists which problems explain which, so that a fault and its effects are a single finding. */
+public final class SuppressionTable {
+
+  private static final Set<Cause> DISK = Set.of(DISK_SLOW, DISK_STALL);
+
+  /** Faults that block the traffic on a network path. */
+  private static final Set<Cause> BLOCKED = Set.of(NETWORK_PARTITION, NETWORK_MTU);
+
+  /** What a member shows when anything holds up its Raft loop. */
+  private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
+
+  /** What a few slow requests look like. */
+  private static final Set<Cause> SOME_SLOW = Set.of(NETWORK_LOSS, SLOW_REQUESTS);
+
+  /** What slow requests look like, whether a few or all. */
+  private static final Set<Cause> ANY_SLOW = with(SOME_SLOW, NETWORK_SLOW);
+
+  /** Problems of the leader that slow down the requests through every member. */
+  private static final Set<Cause> FELT_BY_ALL =
+      Arrays.stream(Cause.values())
+          .filter(Cause::feltThroughAll)
+          .collect(Collectors.toUnmodifiableSet());
+
+  /** The rows. Their order only decides which of them {@code --why} names. */
+  public static final List<Suppression> ROWS =
+      List.of(
+          // Direct evidence beats inference.
+          row(Set.of(DISK_STALL), Set.of(CPU_STARVED))
+              .when(BLOCKED_ON_DISK, EFFECT_IS_INFERRED)
+              .escalating()
+              .because("etcd can go completely silent while its disk hangs"),
+          row(BLOCKED, Set.of(CPU_STARVED))
+              .when(EFFECT_IS_INFERRED)
+              .lingering()
+              .escalating()
+              .because("the probe's own requests take the blocked path too"),
+          row(BLOCKED, Set.of(MEMBER_DOWN, NOT_REACHABLE))
+              .escalating()
+              .because("the state of etcd behind a blocked path is unknown"),
+          row(Set.of(NETWORK_MTU), Set.of(NETWORK_PARTITION))
+              .lingering()
+              .escalating()
+              .because("one large message blocks the heartbeats behind it"),
+
+          // Faults of a member, and their effects on it.
+          row(BLOCKED, union(BACKLOG, ANY_SLOW))
+              .lingering()
+              .escalating()
+              .because("requests and entries wait behind a blocked path"),
+          row(with(DISK, CPU_STARVED, MEMBER_DOWN), union(BACKLOG, ANY_SLOW))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests and entries wait for a member that is slow or down"),
+          row(with(DISK, CPU_STARVED), union(BACKLOG, SOME_SLOW))
+              .because("even one short stall delays some requests"),
+          row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, NOT_SERVING))
+              .because("a member that is down does not respond"),
+          row(Set.of(MEMBER_DOWN, CPU_STARVED), DISK)
+              .when(CAUSE_DISTORTS_FSYNC_TIMES, EFFECT_IS_INFERRED)
+              .because("fdatasync times include the time in which the process did not run"),
+          row(Set.of(DISK_SLOW), Set.of(DISK_STALL))
+              .when(CAUSE_IS_AS_SEVERE)
+              .because("the stalls are the slowest fdatasyncs of a slow disk"),
+          row(ANY_SLOW, BACKLOG)
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("entries arrive late over a bad link"),
+          row(Set.of(NETWORK_SLOW), SOME_SLOW)
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("a slow link delays every request"),
+          row(Set.of(NETWORK_LOSS), Set.of(SLOW_REQUESTS))
+              .lingering()
+              .because("lost packets are the reason for the slow requests"),
+
+          // Planned work. It is usually only a notice, but it has many effects.
+          row(Set.of(NOT_SERVING), Set.of(FOLLOWER_LAGGING, OVERLOAD))
+              .lingering()
+              .because("a starting member has to catch up"),
+          row(Set.of(NOT_SERVING), Set.of(NOT_REACHABLE, MAINTENANCE))
+              .because("a starting member loads its data before it responds"),
+          row(
+                  Set.of(DEFRAGMENTATION, MAINTENANCE),
+                  with(ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CPU_STARVED))
+              .lingering()
+              .because("requests wait for the database during maintenance"),
+          row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))
+              .lingering()
+              .because("nothing is applied during a defragmentation"),
+          row(Set.of(MAINTENANCE), Set.of(RAFT_STUCK))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("a snapshot that holds up the disk holds up the Raft loop"),
+          row(Set.of(MAINTENANCE), DISK)
+              .when(EFFECT_IS_INFERRED)
+              .because("snapshots and compactions write to the same disk"),
+
+          // Effects on other members.
+          row(with(FELT_BY_ALL, MAINTENANCE), Set.of(NETWORK_SLOW, NETWORK_LOSS, OVERLOAD))
+              .on(LEADER)
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests through every member wait for the leader"),
+          row(with(DISK, CPU_STARVED, DEFRAGMENTATION), Set.of(NETWORK_LOSS, OVERLOAD))
+              .on(LEADER)
+              .because("even one short stall of the leader delays some requests everywhere"),
+          row(Set.of(NETWORK_MTU), Set.of(NETWORK_MTU))
+              .on(LEADER)
+              .lingering()
+              .because("the leader's fault shows on one of its paths at a time"),
+          row(Set.of(NETWORK_MTU), Set.of(NETWORK_PARTITION))
+              .on(LEADER)
+              .when(EFFECT_IS_INFERRED)
+              .lingering()
+              .because("one large message blocks the leader's heartbeats behind it"),
+
+          // Problems of the whole cluster.
+          row(Set.of(NO_LEADER), Set.of(NETWORK_PARTITION))
+              .on(CLUSTER)
+              .when(EFFECT_IS_INFERRED)
+              .because("no member has a leader"),
+          row(Set.of(NO_LEADER, MAINTENANCE), Set.of(OVERLOAD))
+              .on(CLUSTER)
+              .lingering()
+              .because("requests fail without a leader and during a restore"),
+          row(Set.of(SHARED_STALL), union(BACKLOG, ANY_SLOW))
+              .on(CLUSTER)
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests and entries wait for the stalled disks"),
+          row(Set.of(SHARED_STALL), union(BACKLOG, SOME_SLOW))
+              .on(CLUSTER)
+              .because("even one short stall of several disks delays some requests"));
+
+  private SuppressionTable() {}
+
+  private static Set<Cause> with(Set<Cause> causes, Cause... more) {
+    return union(causes, Set.of(more));
+  }
+
+  private static Set<Cause> union(Set<Cause> one, Set<Cause> other) {
+    return Stream.concat(one.stream(), other.stream()).collect(Collectors.toUnmodifiableSet());
+  }
+}

@@ -1,0 +1,64 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Reports a cluster whose history has never been compacted and keeps growing. etcd does not compact
+ * by default, so such a database reaches its quota sooner or later. The Kubernetes API server
+ * compacts every five minutes.
+ */
+public final class CompactionRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    // All members have the same history, so the most recent page counts.
+    return cluster.members().stream()
+        .filter(member -> !member.metrics().isEmpty() && member.metrics().getLast().ok())
+        .min(
+            Comparator.comparingLong(
+                member -> cluster.nowNanos() - member.metrics().getLast().endNanos()))
+        .map(
+            member ->
+                suspect(Lookback.answers(member.metrics(), cluster.nowNanos(), Long.MAX_VALUE)))
+        .orElse(List.of());
+  }
+
+  private static List<Suspicion> suspect(List<MetricsReading> pages) {
+    MetricsReading last = pages.getLast();
+    double revision = last.value(EtcdMetric.REVISION);
+    double old = revision - last.value(EtcdMetric.KEYS);
+    boolean grows = revision > pages.getFirst().value(EtcdMetric.REVISION);
+    if (!(last.value(EtcdMetric.COMPACT_REVISION) <= 0
+        && old >= Thresholds.UNCOMPACTED_REVISIONS
+        && grows)) {
+      return List.of();
+    }
+    double inUse = last.value(EtcdMetric.DB_IN_USE);
+    Severity severity =
+        inUse >= Thresholds.UNCOMPACTED_QUOTA_RATIO * last.quotaBytes()
+            ? Severity.WARNING
+            : Severity.INFO;
+    return List.of(
+        Suspicion.of(Finding.CLUSTER, Cause.NOT_COMPACTED, severity)
+            .text(
+                ("the history has never been compacted: the database keeps all %d revisions (%s),"
+                        + " and it grows until it reaches its quota")
+                    .formatted((long) revision, FigureText.bytes(inUse)))
+            .evidence("revision", revision, EtcdMetric.REVISION)
+            .evidence("db_in_use_bytes", inUse, EtcdMetric.DB_IN_USE));
+  }
+}

@@ -1,0 +1,207 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member that defragments. It rewrites its database and holds the locks of the store meanwhile.
+ * So reads, its status, applying entries and, from 3.5 on, its health wait until the end
+ * (backend.go, defrag). Metrics and the live raft state are still served, and the raft loop still
+ * sends heartbeats.
+ *
+ * <p>Defragmentation is an operator's work, not a fault. It is a warning on a leader if it takes
+ * longer than a stall that can cost the leadership: all writes are then confirmed late, and the
+ * leader's disk is busy with the new file. It is also a warning on two voters at once, as clients
+ * then have fewer members than they should. It is as severe as the WAL stalls that it explains.
+ */
+public final class DefragmentationRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<MemberWindow> members = new ArrayList<>();
+    List<Defragmentation> theirs = new ArrayList<>();
+    for (MemberWindow member : cluster.members()) {
+      Defragmentation latest = latest(member, facts);
+      if (latest != null) {
+        members.add(member);
+        theirs.add(latest);
+      }
+    }
+    List<Suspicion> suspicions = new ArrayList<>();
+    for (int i = 0; i < members.size(); i++) {
+      suspicions.add(suspicion(members.get(i), theirs.get(i), others(i, members, theirs), cluster));
+    }
+    return suspicions;
+  }
+
+  private static @Nullable Defragmentation latest(MemberWindow member, Facts facts) {
+    List<Defragmentation> all = facts.of(member).defragmentations();
+    // A member that rewrites its database still serves its metrics. One that does not serve them
+    // has another problem.
+    if (all.isEmpty() || Lookback.failures(member.metrics()) > 1) {
+      return null;
+    }
+    Defragmentation last = all.getLast();
+    long holds = last.underWay() ? 2 * Lookback.POLL_NANOS : Thresholds.FRESH_NANOS;
+    return facts.window().nowNanos() - last.toNanos() <= holds ? last : null;
+  }
+
+  /** Other voters that rewrite their databases at the same time, if this member votes. */
+  private static List<String> others(
+      int own, List<MemberWindow> members, List<Defragmentation> theirs) {
+    List<String> others = new ArrayList<>();
+    for (int i = 0; i < members.size(); i++) {
+      if (i != own
+          && !members.get(own).learner()
+          && !members.get(i).learner()
+          && theirs.get(own).together(theirs.get(i))) {
+        others.add(members.get(i).name());
+      }
+    }
+    return others;
+  }
+
+  private static Suspicion suspicion(
+      MemberWindow member,
+      Defragmentation defragmentation,
+      List<String> others,
+      ClusterWindow cluster) {
+    double risk = cluster.timing(member).leadershipAtRiskNanos() / 1e9;
+    boolean leads = cluster.leads(member);
+    double seconds = seconds(defragmentation, cluster);
+    double longest = longestSync(member, defragmentation, cluster);
+    boolean lasting = seconds > risk;
+    Severity severity =
+        leads
+                && cluster.voters() > 1
+                && longest >= cluster.knownTiming(member).surelyAtRiskNanos() / 1e9
+            ? Severity.CRITICAL
+            : (leads && lasting) || !others.isEmpty() ? Severity.WARNING : Severity.INFO;
+    List<Evidence> evidence = new ArrayList<>();
+    evidence.add(new Evidence("defragmentation_seconds", seconds, EtcdMetric.DEFRAG_INFLIGHT));
+    MetricsReading metrics = Lookback.last(member.metrics());
+    double bytes = metrics == null ? Double.NaN : metrics.value(EtcdMetric.DB_SIZE);
+    if (bytes > 0) {
+      evidence.add(new Evidence("db_bytes", bytes, EtcdMetric.DB_SIZE));
+    }
+    if (longest > 0) {
+      evidence.add(new Evidence("longest_fsync_seconds", longest, EtcdMetric.WAL_FSYNC));
+    }
+    return Suspicion.of(member, Cause.DEFRAGMENTATION, severity)
+        .text(
+            what(defragmentation, seconds, bytes)
+                + (leads && cluster.voters() > 1 ? ", and it leads" : "")
+                + waiting(member, defragmentation, cluster)
+                + (others.isEmpty() ? "" : "; so does " + String.join(" and ", others))
+                + (longest >= cluster.timing(member).lateHeartbeatNanos() / 1e9
+                    ? "; an fdatasync of the WAL took about "
+                        + FigureText.seconds(longest)
+                        + " meanwhile"
+                    : ""))
+        .evidence(evidence)
+        .advice(
+            "it ends by itself"
+                + (cluster.voters() > 1
+                    ? "; defragment one member after the other, the leader last and after moving"
+                        + " the leadership away (etcdctl move-leader)"
+                    : "; it serves no requests meanwhile, so choose a quiet time"));
+  }
+
+  private static String what(Defragmentation defragmentation, double seconds, double bytes) {
+    String database = bytes > 0 ? "its database of " + FigureText.bytes(bytes) : "its database";
+    return defragmentation.underWay()
+        ? "it has been rewriting " + database + " for " + FigureText.seconds(seconds)
+        : "it rewrote " + database + " in " + FigureText.seconds(seconds);
+  }
+
+  private static double seconds(Defragmentation defragmentation, ClusterWindow cluster) {
+    double since = Math.max(0, cluster.nowNanos() - defragmentation.toNanos()) / 1e9;
+    return defragmentation.seconds() + (defragmentation.underWay() ? since : 0);
+  }
+
+  /** The longest fdatasync of its WAL during the rewrite, seconds; 0 if none was slow. */
+  private static double longestSync(
+      MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
+    double late = cluster.timing(member).lateHeartbeatNanos() / 1e9;
+    double longest = 0;
+    for (Lookback.Step step :
+        Lookback.slowSteps(
+            member,
+            EtcdMetric.WAL_FSYNC,
+            cluster.nowNanos(),
+            Thresholds.EVENT_WINDOW_NANOS,
+            late)) {
+      if (Defragmentation.overlaps(List.of(defragmentation), step, 0)) {
+        longest =
+            Math.max(
+                longest, Lookback.slowest(member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), step));
+      }
+    }
+    return longest;
+  }
+
+  /** Names the requests made meanwhile that are late or unanswered. */
+  private static String waiting(
+      MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
+    long late = cluster.timing(member).heartbeatNanos();
+    List<String> waiting = new ArrayList<>();
+    if (anyLate(member.canary().serializable(), defragmentation, cluster, late)
+        || anyLate(member.canary().linearizable(), defragmentation, cluster, late)) {
+      waiting.add("reads");
+    }
+    if (anyLate(member.canary().puts(), defragmentation, cluster, late)) {
+      waiting.add("writes");
+    }
+    if (anyLate(member.status(), defragmentation, cluster, late)) {
+      waiting.add("its status");
+    }
+    if (anyLate(member.health(), defragmentation, cluster, late)) {
+      waiting.add("its health");
+    }
+    if (waiting.isEmpty()) {
+      return "";
+    }
+    String last = waiting.removeLast();
+    String all = waiting.isEmpty() ? last : String.join(", ", waiting) + " and " + last;
+    boolean one = waiting.isEmpty() && last.startsWith("its");
+    return defragmentation.underWay()
+        ? "; " + all + (one ? " waits" : " wait") + " until it ends"
+        : "; " + all + " waited until it ended";
+  }
+
+  private static <T> boolean anyLate(
+      List<ReadResult<T>> outcomes,
+      Defragmentation defragmentation,
+      ClusterWindow cluster,
+      long late) {
+    return Lookback.within(outcomes, cluster.nowNanos(), Lookback.POLL_NANOS).stream()
+        .anyMatch(
+            outcome ->
+                defragmentation.fromNanos() - outcome.endNanos() <= 0
+                    && outcome.startNanos() - defragmentation.toNanos() <= 0
+                    && (outcome.nanos() >= late && (outcome.ok() || unanswered(outcome))));
+  }
+
+  private static <T> boolean unanswered(ReadResult<T> outcome) {
+    ReadError error = outcome.error();
+    return error != null && error.ofMember();
+  }
+}

@@ -1,0 +1,262 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maintenance that takes time but is no fault: snapshots of the whole database that one member
+ * sends and another receives (rafthttp/metrics.go; etcdserver/metrics.go), compaction that lasts
+ * (mvcc/metrics.go), and data that replaced other data. It is reported so that its effects do not
+ * look like faults.
+ *
+ * <p>Most clusters are compacted every five minutes without an effect. A compaction is reported if
+ * it takes as long as a stall that can cost the leadership. While it runs, the histogram of its
+ * pauses grows. The histogram of whole compactions grows when it ends.
+ */
+public final class MaintenanceRule implements Rule {
+
+  /** Two steps between readings, the second of which may still be reported. */
+  private static final long WINDOW_NANOS = 2 * Lookback.POLL_NANOS + Thresholds.FRESH_NANOS;
+
+  private static final double MILLIS = 1e3;
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    List<MemberWindow> anew = new ArrayList<>();
+    for (MemberWindow member : cluster.members()) {
+      List<String> works = new ArrayList<>();
+      List<Evidence> evidence = new ArrayList<>();
+      snapshots(member, cluster, works, evidence);
+      compaction(member, cluster, works, evidence);
+      if (!works.isEmpty()) {
+        suspicions.add(
+            suspicion(
+                member.name(),
+                String.join("; ", works),
+                evidence,
+                "it ends by itself; if the member is slow meanwhile, this is most likely why"));
+      }
+      if (termFell(member) != null) {
+        anew.add(member);
+      }
+    }
+    restored(anew, cluster, suspicions);
+    return suspicions;
+  }
+
+  private static void snapshots(
+      MemberWindow member, ClusterWindow cluster, List<String> works, List<Evidence> evidence) {
+    List<MetricsReading> readings =
+        Lookback.answers(member.metrics(), cluster.nowNanos(), WINDOW_NANOS);
+    if (readings.isEmpty() || Lookback.failures(member.metrics()) > 1) {
+      return;
+    }
+    MetricsReading now = readings.getLast();
+    MetricsReading shortly = before(member, cluster, now);
+    Set<String> to = peers(now, shortly, EtcdMetric.SNAPSHOT_SENDING, EtcdMetric.SNAPSHOT_SENT);
+    Set<String> from =
+        peers(now, shortly, EtcdMetric.SNAPSHOT_RECEIVING, EtcdMetric.SNAPSHOT_RECEIVED);
+    if (!to.isEmpty()) {
+      double bytes = now.value(EtcdMetric.DB_SIZE);
+      String size = bytes > 0 ? " (its database has " + FigureText.bytes(bytes) + ")" : "";
+      works.add("it sends a snapshot to " + names(to, cluster) + size);
+      evidence.add(new Evidence("snapshots_sent_to", to.size(), EtcdMetric.SNAPSHOT_SENDING));
+    }
+    if (!from.isEmpty()) {
+      works.add("it receives a snapshot from " + names(from, cluster));
+      evidence.add(
+          new Evidence("snapshots_taken_from", from.size(), EtcdMetric.SNAPSHOT_RECEIVING));
+    }
+    if (now.value(EtcdMetric.SNAPSHOT_APPLYING) >= 1) {
+      works.add("it replaces its database with a snapshot");
+      evidence.add(new Evidence("snapshots_applied", 1, EtcdMetric.SNAPSHOT_APPLYING));
+    }
+  }
+
+  /**
+   * The newest reading of this process from before the time that is still reported; if there is
+   * none, the oldest.
+   */
+  private static MetricsReading before(
+      MemberWindow member, ClusterWindow cluster, MetricsReading now) {
+    MetricsReading before = now;
+    for (ReadResult<MetricsReading> outcome : member.metrics().reversed()) {
+      MetricsReading reading = outcome.answer();
+      if (reading == null) {
+        continue;
+      }
+      if (!reading.sameProcess(now)) {
+        return before;
+      }
+      before = reading;
+      if (cluster.nowNanos() - outcome.endNanos() > Thresholds.FRESH_NANOS) {
+        return before;
+      }
+    }
+    return before;
+  }
+
+  /** The members with which a snapshot is under way, or ended lately between two readings. */
+  private static Set<String> peers(
+      MetricsReading now, MetricsReading then, String inflight, String ended) {
+    Set<String> peers = new HashSet<>();
+    now.byLabel(inflight).forEach((peer, n) -> add(peers, peer, n));
+    now.growthByLabel(ended, then).forEach((peer, n) -> add(peers, peer, n));
+    return peers;
+  }
+
+  private static void add(Set<String> peers, String peer, double count) {
+    if (count > 0) {
+      peers.add(peer);
+    }
+  }
+
+  private static String names(Set<String> ids, ClusterWindow cluster) {
+    return String.join(" and ", ids.stream().map(cluster::displayName).sorted().toList());
+  }
+
+  private static void compaction(
+      MemberWindow member, ClusterWindow cluster, List<String> works, List<Evidence> evidence) {
+    List<MetricsReading> readings =
+        Lookback.answers(member.metrics(), cluster.nowNanos(), WINDOW_NANOS);
+    if (readings.isEmpty()
+        || (unchanged(readings, EtcdMetric.COMPACTION)
+            && unchanged(readings, EtcdMetric.COMPACTION_PAUSE))) {
+      return;
+    }
+    double enough = cluster.timing(member).leadershipAtRiskNanos() / 1e9;
+    double ended = 0;
+    long since = 0;
+    long until = 0;
+    for (Lookback.Step step :
+        Lookback.steps(member, EtcdMetric.COMPACTION, cluster.nowNanos(), WINDOW_NANOS)) {
+      if (step.events().count() > 0) {
+        since = 0;
+        boolean lately = cluster.nowNanos() - step.toNanos() <= Thresholds.FRESH_NANOS;
+        ended = lately ? Math.max(ended, step.events().mean() / MILLIS) : ended;
+      } else if (paused(member, step)) {
+        since = since == 0 ? step.toNanos() : since;
+        until = step.toNanos();
+      }
+    }
+    double goingOn = since == 0 ? 0 : (until - since) / 1e9;
+    boolean going = goingOn >= enough && cluster.nowNanos() - until <= Thresholds.FRESH_NANOS;
+    if (going || ended >= enough) {
+      works.add(
+          going
+              ? "it has been compacting its database for " + FigureText.seconds(goingOn)
+              : "it compacted its database in " + FigureText.seconds(ended));
+      evidence.add(
+          new Evidence("compaction_seconds", going ? goingOn : ended, EtcdMetric.COMPACTION));
+    }
+  }
+
+  /** Whether a histogram is known to have no new events, as most of the time. */
+  private static boolean unchanged(List<MetricsReading> readings, String family) {
+    Buckets events = readings.getLast().histogramGrowth(family, readings.getFirst());
+    return events != null && events.count() == 0;
+  }
+
+  /** Whether a compaction ran in a step: it pauses after each batch of keys. */
+  private static boolean paused(MemberWindow member, Lookback.Step step) {
+    Buckets before = null;
+    for (ReadResult<MetricsReading> outcome : member.metrics()) {
+      MetricsReading reading = outcome.answer();
+      Buckets pauses = reading == null ? null : reading.histogram(EtcdMetric.COMPACTION_PAUSE);
+      if (pauses != null && outcome.startNanos() == step.fromNanos()) {
+        before = pauses;
+      } else if (pauses != null && before != null && outcome.endNanos() == step.toNanos()) {
+        return pauses.since(before).count() > 0;
+      }
+    }
+    return false;
+  }
+
+  /** The highest term before the present, lower one; null if the term never fell. */
+  private static @Nullable Long termFell(MemberWindow member) {
+    RaftReading last = Lookback.last(member.raft());
+    if (last == null) {
+      return null;
+    }
+    long highest = last.term();
+    for (ReadResult<RaftReading> outcome : member.raft()) {
+      RaftReading raft = outcome.answer();
+      highest = raft == null ? highest : Math.max(highest, raft.term());
+    }
+    return highest > last.term() ? highest : null;
+  }
+
+  /** Terms never fall. If one does, the member has other data now. */
+  private static void restored(
+      List<MemberWindow> anew, ClusterWindow cluster, List<Suspicion> suspicions) {
+    boolean all = anew.size() > 1 && anew.size() >= cluster.quorum();
+    boolean alone = anew.size() == 1 && cluster.voters() == 1;
+    if (all || alone) {
+      MemberWindow member = anew.getFirst();
+      suspicions.add(
+          suspicion(
+              Finding.CLUSTER,
+              "the cluster was restored from a snapshot or created anew: " + terms(member),
+              evidence(member),
+              "check that all members belong to the new cluster; clients that keep a revision must"
+                  + " start over"));
+      return;
+    }
+    for (MemberWindow member : anew) {
+      suspicions.add(
+          suspicion(
+              member.name(),
+              "its data were replaced: " + terms(member),
+              evidence(member),
+              "if nobody restored or recreated it, it now belongs to a different cluster: check its"
+                  + " data directory"));
+    }
+  }
+
+  private static String terms(MemberWindow member) {
+    return "the term fell from " + termFell(member) + " to " + term(member);
+  }
+
+  private static long term(MemberWindow member) {
+    RaftReading last = Lookback.last(member.raft());
+    return last == null ? 0 : last.term();
+  }
+
+  private static List<Evidence> evidence(MemberWindow member) {
+    Long highest = termFell(member);
+    String source = "/debug/vars raft.status";
+    return List.of(
+        new Evidence("term", term(member), source),
+        new Evidence("term_before", highest == null ? 0 : highest, source));
+  }
+
+  private static Suspicion suspicion(
+      String member, String text, List<Evidence> evidence, String advice) {
+    return Suspicion.of(member, Cause.MAINTENANCE, Severity.INFO)
+        .text(text)
+        .evidence(evidence)
+        .advice(advice);
+  }
+}

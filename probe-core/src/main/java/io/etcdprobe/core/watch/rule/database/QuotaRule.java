@@ -1,0 +1,217 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.fact.RaisedAlarms;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database's quota, alarms and fragmentation. The limits are those of etcd's alerts (95 %, and
+ * a fragmentation of one half from 100 MB in use on), with a warning before them.
+ */
+public final class QuotaRule implements Rule {
+
+  /** Two of the longest intervals between status requests. */
+  private static final long STATUS_HOLDS_NANOS = 65 * Lookback.SECOND;
+
+  /** The growth was seen for longer. Meanwhile a watch can see which keys are written. */
+  private static final long GROWS_AFTER_NANOS = 3 * Lookback.SECOND;
+
+  /** The limit of etcdDatabaseQuotaLowSpace in the etcd mixin. */
+  private static final double FULL = 0.95;
+
+  /** The two limits of etcdDatabaseHighFragmentationRatio in the etcd mixin. */
+  private static final double FRAGMENTED = 0.5;
+
+  private static final double WORTH_DEFRAGMENTING = 100 * 1024 * 1024;
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    for (MemberWindow member : cluster.members()) {
+      MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
+      StatusReading status = metrics == null ? lately(member, cluster) : null;
+      if (metrics != null) {
+        Space space = Space.of(metrics);
+        space(
+            member,
+            space,
+            QuotaForecast.of(member.sizes(), space.quota()).orElse(null),
+            suspicions);
+      } else if (status != null) {
+        space(member, Space.of(status), null, suspicions);
+      }
+    }
+    RaisedAlarms.of(cluster)
+        .forEach((alarm, source) -> suspicions.add(alarm(alarm, source, cluster)));
+    return suspicions;
+  }
+
+  /**
+   * The size of a database and its quota.
+   *
+   * @param quota infinite if there is none or it is unknown
+   * @param sizeSource where the size was read; the other two sources likewise
+   */
+  private record Space(
+      double size,
+      double inUse,
+      double quota,
+      String sizeSource,
+      String inUseSource,
+      String quotaSource) {
+
+    static Space of(MetricsReading metrics) {
+      return new Space(
+          metrics.value(EtcdMetric.DB_SIZE),
+          metrics.value(EtcdMetric.DB_IN_USE),
+          metrics.quotaBytes(),
+          EtcdMetric.DB_SIZE,
+          EtcdMetric.DB_IN_USE,
+          EtcdMetric.QUOTA);
+    }
+
+    /** The figures of a status, from 3.6 on with the quota. */
+    static Space of(StatusReading status) {
+      Long quota = status.quotaBytes();
+      String source = "Maintenance.Status";
+      return new Space(
+          status.dbBytes(),
+          status.dbInUseBytes() > 0 ? status.dbInUseBytes() : Double.NaN,
+          quota == null ? Double.POSITIVE_INFINITY : quota,
+          source,
+          source,
+          source);
+    }
+  }
+
+  /** The latest status, for a member without metrics. Status requests are rare. */
+  private static @Nullable StatusReading lately(MemberWindow member, ClusterWindow cluster) {
+    List<StatusReading> answers =
+        Lookback.answers(member.status(), cluster.nowNanos(), STATUS_HOLDS_NANOS);
+    return answers.isEmpty() ? null : answers.getLast();
+  }
+
+  /**
+   * @param growth null if nothing shows that the quota will be reached
+   */
+  private static void space(
+      MemberWindow member,
+      Space space,
+      @Nullable QuotaForecast growth,
+      List<Suspicion> suspicions) {
+    double size = space.size();
+    double inUse = space.inUse();
+    double part = size / space.quota();
+    if (part >= Thresholds.QUOTA_RATIO) {
+      suspicions.add(
+          Suspicion.of(member, Cause.QUOTA, part >= FULL ? Severity.CRITICAL : Severity.WARNING)
+              .text(
+                  ("the database has reached %s of its quota%s; at 100 %% the cluster rejects"
+                          + " writes")
+                      .formatted(
+                          FigureText.percent(part),
+                          growth == null
+                              ? ""
+                              : ", and all of it in "
+                                  + FigureText.seconds(growth.secondsLeft())
+                                  + pace(growth)))
+              .evidence("db_bytes", size, space.sizeSource())
+              .evidence("db_in_use_bytes", inUse, space.inUseSource())
+              .evidence("quota_bytes", space.quota(), space.quotaSource())
+              .advice(
+                  inUse < size / 2
+                      ? "most of it is empty: compact and defragment, one member after the other"
+                      : "compact, find what grows, or raise --quota-backend-bytes")
+              .after(Thresholds.LASTING_NANOS));
+    }
+    if (part < Thresholds.QUOTA_RATIO
+        && growth != null
+        && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
+      suspicions.add(growing(member, space, growth));
+    }
+    if (inUse / size < FRAGMENTED && inUse > WORTH_DEFRAGMENTING) {
+      suspicions.add(
+          Suspicion.of(member, Cause.FRAGMENTATION, Severity.INFO)
+              .text(FigureText.percent(1 - inUse / size) + " of the database file is empty")
+              .evidence("db_bytes", size, space.sizeSource())
+              .evidence("db_in_use_bytes", inUse, space.inUseSource())
+              .after(Thresholds.LONG_WINDOW_NANOS));
+    }
+  }
+
+  private static Suspicion growing(MemberWindow member, Space space, QuotaForecast growth) {
+    return Suspicion.of(
+            member,
+            Cause.QUOTA,
+            growth.secondsLeft() < Thresholds.FULL_SOON_SECONDS ? Severity.WARNING : Severity.INFO)
+        .text(
+            "the database grows by "
+                + FigureText.bytes(growth.bytesPerSecond())
+                + "/s: it reaches its quota in "
+                + FigureText.seconds(growth.secondsLeft())
+                + pace(growth))
+        .evidence("db_in_use_bytes", space.inUse(), space.inUseSource())
+        .evidence("quota_bytes", space.quota(), space.quotaSource())
+        .evidence("growth_bytes_per_second", growth.bytesPerSecond(), space.inUseSource())
+        .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
+        .advice("find what writes (etcd-probe top), and check whether compaction runs")
+        .after(GROWS_AFTER_NANOS);
+  }
+
+  private static String pace(QuotaForecast growth) {
+    return " at the pace of the last " + FigureText.nanos(growth.overNanos());
+  }
+
+  /**
+   * An alarm concerns the whole cluster. It stays until somebody disarms it, also if its member has
+   * left the cluster. The member in a CORRUPT alarm only differs from the leader, which may be the
+   * corrupt one, so it is not named.
+   */
+  private static Suspicion alarm(Alarm alarm, String source, ClusterWindow cluster) {
+    boolean space = alarm.type().equals(Alarm.NOSPACE);
+    return Suspicion.of(
+            space ? member(alarm, cluster) : Finding.CLUSTER, Cause.ALARM, Severity.CRITICAL)
+        .text(
+            "the alarm %s is raised: %s"
+                .formatted(
+                    alarm.type(),
+                    space
+                        ? "the cluster refuses all writes except deletions"
+                        : "members disagree on the data"))
+        .evidence("alarms", 1, source)
+        .advice(
+            space
+                ? "compact, defragment each member, then etcdctl alarm disarm"
+                : "compare etcdctl endpoint hashkv of all members; replace the one that differs");
+  }
+
+  private static String member(Alarm alarm, ClusterWindow cluster) {
+    boolean listed =
+        !alarm.memberId().isEmpty()
+            && Stream.concat(
+                    cluster.members().stream().map(MemberWindow::id),
+                    cluster.membership().unwatched().stream().map(MemberInfo::id))
+                .anyMatch(alarm.memberId()::equals);
+    return listed ? cluster.displayName(alarm.memberId()) : Finding.CLUSTER;
+  }
+}

@@ -1,0 +1,336 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.QuantileInterval;
+import io.etcdprobe.core.common.stat.Binomial;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.fact.WalByteCounting;
+import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A slow disk: many of its fdatasyncs or commits take long.
+ *
+ * <p>etcd's documents recommend a WAL fsync p99 under 10 ms and a backend commit p99 under 25 ms
+ * (faq.md). etcd's histogram has no bound at either: fdatasyncs are judged at 16 ms, the next bound
+ * above, and commits at 64 ms. A warning needs many slow events, so that it comes within seconds
+ * but not after a single stall. Critical is a leader whose fdatasyncs take as long as a heartbeat
+ * interval on average. A p99 over the limit for a minute, with 97.5 % confidence, is a notice.
+ */
+public final class DiskSlowRule implements MemberRule {
+
+  /** One side of the confidence interval that the disk probe's p99 has too. */
+  private static final double SURE = (1 + QuantileInterval.DEFAULT_CONFIDENCE) / 2;
+
+  /** etcd's documents: faq.md, "What does the etcd warning apply entries took too long mean?". */
+  private static final long PROBE_LIMIT_NANOS = 10_000_000;
+
+  /**
+   * A device is slow if its writes or flushes take this long on average, as an fdatasync needs
+   * both.
+   */
+  private static final double SLOW_DEVICE_NANOS = PROBE_LIMIT_NANOS / 2.0;
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    Suspicion slow = slowDisk(member, facts);
+    return slow == null ? null : SavedSnapshots.attribute(slow, member, facts.window());
+  }
+
+  private static @Nullable Suspicion slowDisk(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    boolean quick = quick(member, cluster);
+    Buckets shortly = quick ? null : fsyncs(member, facts, Thresholds.SHORT_WINDOW_NANOS);
+    Buckets longer = quick ? null : fsyncs(member, facts, Thresholds.WINDOW_NANOS);
+    double mean = Thresholds.SLOW_FSYNC_MEAN_SECONDS + transfer(member, cluster, longer);
+    if (shortly != null && isSlow(shortly, WalSyncs.SLOW_SECONDS, mean)) {
+      return slow(member, facts, shortly);
+    }
+    if (longer != null
+        && (isSlow(longer, WalSyncs.SLOW_SECONDS, mean)
+            || isSlowAgain(member, facts, longer, mean))) {
+      return slow(member, facts, longer);
+    }
+    Buckets commits =
+        Lookback.sum(
+            undisturbed(member, facts, EtcdMetric.BACKEND_COMMIT, Thresholds.WINDOW_NANOS));
+    if (commits != null
+        && isSlow(commits, WalSyncs.SLOW_COMMIT_SECONDS, Thresholds.SLOW_COMMIT_MEAN_SECONDS)) {
+      return slowCommits(member, cluster, commits);
+    }
+    Buckets minute = quick ? null : fsyncs(member, facts, Thresholds.LONG_WINDOW_NANOS);
+    if (minute != null && surelyTooMany(minute)) {
+      return slowTail(member, minute);
+    }
+    DiskProbeReport probe = member.local().probe();
+    return probe != null && probe.latency().fsync().p99Interval().lowNanos() > PROBE_LIMIT_NANOS
+        ? slowProbe(member, probe.latency().fsync())
+        : null;
+  }
+
+  /** Whether no fdatasync took long in the longest window of this rule. */
+  private static boolean quick(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.slowSteps(
+            member,
+            EtcdMetric.WAL_FSYNC,
+            cluster.nowNanos(),
+            Thresholds.LONG_WINDOW_NANOS,
+            WalSyncs.SLOW_SECONDS)
+        .isEmpty();
+  }
+
+  private static @Nullable Buckets fsyncs(MemberWindow member, Facts facts, long nanos) {
+    return Lookback.sum(syncs(member, facts, nanos));
+  }
+
+  private static List<Lookback.Step> syncs(MemberWindow member, Facts facts, long nanos) {
+    List<Lookback.Step> steps = undisturbed(member, facts, EtcdMetric.WAL_FSYNC, nanos);
+    // A thread that waits for a processor seems to sync slowly, though the disk is not slow.
+    steps.removeIf(step -> facts.waitedForCpu(member, step, 0));
+    return steps;
+  }
+
+  /** The steps without those in which the member rewrote its own database. */
+  private static List<Lookback.Step> undisturbed(
+      MemberWindow member, Facts facts, String family, long nanos) {
+    List<Lookback.Step> steps =
+        new ArrayList<>(Lookback.steps(member, family, facts.window().nowNanos(), nanos));
+    List<Defragmentation> rewriting = facts.of(member).defragmentations();
+    steps.removeIf(step -> Defragmentation.overlaps(rewriting, step, 0));
+    return steps;
+  }
+
+  /** The median of the other members' mean fdatasync times, seconds; 0 if unknown. */
+  private static double others(MemberWindow member, Facts facts) {
+    double[] means =
+        facts.window().members().stream()
+            .filter(other -> !other.is(member))
+            .map(other -> fsyncs(other, facts, Thresholds.WINDOW_NANOS))
+            .filter(syncs -> syncs != null && syncs.count() > 0)
+            .mapToDouble(Buckets::mean)
+            .sorted()
+            .toArray();
+    return means.length == 0 ? 0 : means[means.length / 2];
+  }
+
+  /**
+   * Allowed time for the bytes of an average fdatasync, seconds: etcd's hardware guide recommends
+   * 10 MB/s. Large values take time on any disk.
+   */
+  private static double transfer(
+      MemberWindow member, ClusterWindow cluster, @Nullable Buckets syncs) {
+    if (syncs == null || syncs.count() == 0) {
+      return 0;
+    }
+    double grown =
+        Lookback.growthOf(
+            member, EtcdMetric.WAL_BYTES, cluster.nowNanos(), Thresholds.WINDOW_NANOS);
+    return WalByteCounting.of(member).transferSeconds(grown) / syncs.count();
+  }
+
+  private static boolean isSlow(Buckets events, double limit, double mean) {
+    long slow = events.surelyOver(limit);
+    return slow >= Thresholds.MANY_EVENTS
+        && slow >= Thresholds.SLOW_SHARE * events.count()
+        && events.mean() >= mean;
+  }
+
+  /**
+   * Whether fewer events are slow, but the loop spends most of its time in them: a tenth of all
+   * events, in nearly every step, not just a stall or two.
+   */
+  private static boolean isSlowAgain(
+      MemberWindow member, Facts facts, Buckets events, double mean) {
+    long slow = events.surelyOver(WalSyncs.SLOW_SECONDS);
+    if (slow < Thresholds.MANY_EVENTS
+        || slow < Thresholds.RECURRING_SLOW_SHARE * events.count()
+        || events.mean() < mean) {
+      return false;
+    }
+    int steps = 0;
+    int slowSteps = 0;
+    for (Lookback.Step step : syncs(member, facts, Thresholds.WINDOW_NANOS)) {
+      steps += step.events().count() > 0 ? 1 : 0;
+      slowSteps += step.events().surelyOver(WalSyncs.SLOW_SECONDS) > 0 ? 1 : 0;
+    }
+    return slowSteps > 1 && slowSteps >= Thresholds.MOST * steps;
+  }
+
+  private static boolean surelyTooMany(Buckets events) {
+    long slow = events.surelyOver(WalSyncs.SLOW_SECONDS);
+    return slow > 1 && Binomial.cumulative(slow - 1, events.count(), 0.01) > SURE;
+  }
+
+  private static Suspicion slow(MemberWindow member, Facts facts, Buckets events) {
+    ClusterWindow cluster = facts.window();
+    boolean leads = cluster.leads(member);
+    double heartbeat = cluster.timing(member).heartbeatNanos() / 1e9;
+    double others = others(member, facts);
+    boolean alone = others > 0 && events.mean() >= Thresholds.OUTLIER_FACTOR * others;
+    boolean beyond = leads && events.mean() >= heartbeat;
+    boolean critical =
+        beyond
+            && events.mean() >= cluster.knownTiming(member).surelyHeartbeatNanos() / 1e9
+            && cluster.otherVoters(member) == ClusterWindow.OtherVoters.SOME;
+    return Suspicion.of(member, Cause.DISK_SLOW, critical ? Severity.CRITICAL : Severity.WARNING)
+        .text(
+            "fdatasyncs of the WAL take "
+                + FigureText.seconds(events.mean())
+                + " on average, "
+                + FigureText.percent(
+                    (double) events.surelyOver(WalSyncs.SLOW_SECONDS) / events.count())
+                + " of the last "
+                + events.count()
+                + " more than 16 ms"
+                + (alone ? ", those of the others " + FigureText.seconds(others) : "")
+                + (critical
+                    ? ": as long as a heartbeat interval, on the leader"
+                    : beyond ? ": every write waits that long" : "")
+                + (beyond ? TimingText.assumed(member, cluster) : "")
+                + assumption(member, cluster, events))
+        .evidence("mean_fsync_seconds", events.mean(), EtcdMetric.WAL_FSYNC)
+        .evidence(
+            "fsyncs_over_16ms", events.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
+        .evidence("fsyncs", events.count(), EtcdMetric.WAL_FSYNC)
+        .evidence("mean_fsync_of_others_seconds", others, EtcdMetric.WAL_FSYNC)
+        .advice(device(member, cluster) + advice(member, cluster))
+
+        // By the next evaluation.
+        .after(Lookback.SECOND / 2);
+  }
+
+  /** What to do. A measurement adds writes to the disk, so the member should not lead meanwhile. */
+  private static String advice(MemberWindow member, ClusterWindow cluster) {
+    return Cause.DISK_SLOW.advice(member.name())
+        + (cluster.leads(member) && cluster.otherVoters(member) != ClusterWindow.OtherVoters.NONE
+            ? ", once another member leads (etcdctl move-leader)"
+            : "");
+  }
+
+  /** The assumption about the bytes of its WAL, if they matter. */
+  private static String assumption(MemberWindow member, ClusterWindow cluster, Buckets events) {
+    boolean counts =
+        transfer(member, cluster, events)
+            >= Thresholds.SLOW_FSYNC_MEAN_SECONDS / Thresholds.NEGLIGIBLE_FACTOR;
+    return counts && WalByteCounting.of(member) == WalByteCounting.UNKNOWN
+        ? "; its version is unknown, so its WAL's bytes are assumed to be counted twice, as before"
+            + " 3.6"
+        : "";
+  }
+
+  /**
+   * The latencies of the device itself, for the local member. A hypervisor that throttles a volume
+   * may hold up its writes and let flushes pass, so both count. If both are quick, the slow part is
+   * above the device: the file system, its other writers, the limits of a control group.
+   */
+  private static String device(MemberWindow member, ClusterWindow cluster) {
+    HostReading.Device before = null;
+    HostReading.Device after = null;
+    for (HostReading host :
+        Lookback.answers(member.local().host(), cluster.nowNanos(), Thresholds.WINDOW_NANOS)) {
+      before = before == null ? host.walDevice() : before;
+      after = host.walDevice();
+    }
+    if (before == null || after == null || !before.name().equals(after.name())) {
+      return "";
+    }
+    Double write = mean(before.writes(), after.writes(), before.writeNanos(), after.writeNanos());
+    Double flush = mean(before.flushes(), after.flushes(), before.flushNanos(), after.flushNanos());
+    if (write == null && flush == null) {
+      return "";
+    }
+    boolean writesSlow = write != null && write >= SLOW_DEVICE_NANOS;
+    boolean flushesSlow = flush != null && flush >= SLOW_DEVICE_NANOS;
+    return "the device %s%s%s%s on average%s; "
+        .formatted(
+            after.name(),
+            write == null ? "" : " writes in " + FigureText.nanos(write),
+            write == null || flush == null ? "" : " and",
+            flush == null ? "" : " flushes in " + FigureText.nanos(flush),
+            where(write != null, writesSlow, flush != null, flushesSlow));
+  }
+
+  private static String where(
+      boolean writes, boolean writesSlow, boolean flushes, boolean flushesSlow) {
+    if (writesSlow) {
+      return flushes && !flushesSlow
+          ? ", so only its writes are slow or held up (by a hypervisor or a limit of the volume),"
+              + " not its flushes"
+          : ", so it is the device";
+    }
+    if (flushesSlow) {
+      return writes ? ", so it is the device's flush" : ", so it is the device";
+    }
+    // If one of the two is unknown, the other being quick does not clear the device.
+    return writes && flushes ? ", so the cause is above the device" : "";
+  }
+
+  /** The mean of the operations between the readings; null if unavailable or without operations. */
+  private static @Nullable Double mean(
+      @Nullable Long countBefore,
+      @Nullable Long countAfter,
+      @Nullable Long nanosBefore,
+      @Nullable Long nanosAfter) {
+    return countBefore == null
+            || countAfter == null
+            || nanosBefore == null
+            || nanosAfter == null
+            || countAfter <= countBefore
+        ? null
+        : (double) (nanosAfter - nanosBefore) / (countAfter - countBefore);
+  }
+
+  private static Suspicion slowProbe(MemberWindow member, LatencyProfile syncs) {
+    return Suspicion.of(member, Cause.DISK_SLOW, Severity.INFO)
+        .text(
+            "the p99 of the probe's fdatasyncs on its volume is "
+                + FigureText.nanos(syncs.quantileNanos(0.99))
+                + " in the last five minutes, over etcd's recommended 10 ms")
+        .evidence("probe_fsync_p99_seconds", syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
+        .evidence("probe_samples", syncs.count(), "etcd-probe")
+        .advice("no harm yet; watch whether it grows")
+        .after(Thresholds.SUSTAINED_NANOS);
+  }
+
+  private static Suspicion slowCommits(
+      MemberWindow member, ClusterWindow cluster, Buckets commits) {
+    return Suspicion.of(member, Cause.DISK_SLOW, Severity.WARNING)
+        .text(
+            "commits of the database take "
+                + FigureText.seconds(commits.mean())
+                + " on average: reads and applies wait for them")
+        .evidence("mean_commit_seconds", commits.mean(), EtcdMetric.BACKEND_COMMIT)
+        .evidence("commits", commits.count(), EtcdMetric.BACKEND_COMMIT)
+        .advice(advice(member, cluster))
+        .after(Thresholds.CONFIRM_NANOS);
+  }
+
+  private static Suspicion slowTail(MemberWindow member, Buckets minute) {
+    return Suspicion.of(member, Cause.DISK_SLOW, Severity.INFO)
+        .text(
+            "more than 1 % of the WAL's fdatasyncs took over 16 ms in the last minute; etcd"
+                + " recommends a p99 under 10 ms")
+        .evidence(
+            "fsyncs_over_16ms", minute.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
+        .evidence("fsyncs", minute.count(), EtcdMetric.WAL_FSYNC)
+        .advice("no harm yet; watch whether it grows")
+        .after(Thresholds.SUSTAINED_NANOS);
+  }
+}

@@ -1,0 +1,204 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.stall.Periodicity;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.SharedStalls;
+import io.etcdprobe.core.watch.fact.StallSeverity;
+import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Single stalled fdatasyncs. No quantile shows one stall of a second among thousands of quick
+ * fdatasyncs, but its histogram bucket does, and the growth of the sum gives its length.
+ *
+ * <p>{@link StallSeverity} rates their severity.
+ */
+public final class DiskStallRule implements MemberRule {
+
+  /**
+   * A stall of a member.
+   *
+   * @param led whether the member led during the stall. A stall counts when it ends, and a stall
+   *     that costs the leadership ends on a follower
+   */
+  private record Length(double seconds, boolean led) {}
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    // Shared stalls have a finding of their own.
+    Suspicion stall = stall(member, facts, facts.sharedStalls());
+    return stall == null ? null : SavedSnapshots.attribute(stall, member, facts.window());
+  }
+
+  private static double length(MemberWindow member, ClusterWindow cluster, Lookback.Step step) {
+    return Lookback.slowest(member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), step);
+  }
+
+  /**
+   * A member's recent stalls, without shared ones and those that its processor or its own rewriting
+   * of the database explains.
+   */
+  private static List<Length> lengths(
+      MemberWindow member, Facts facts, SharedStalls shared, double atLeast) {
+    ClusterWindow cluster = facts.window();
+    List<Length> lengths = new ArrayList<>();
+    List<Defragmentation> rewriting = facts.of(member).defragmentations();
+    for (Lookback.Step step :
+        Lookback.slowSteps(
+            member,
+            EtcdMetric.WAL_FSYNC,
+            cluster.nowNanos(),
+            Thresholds.EVENT_WINDOW_NANOS,
+            atLeast)) {
+      double length = length(member, cluster, step);
+      if (length >= atLeast
+          && !shared.has(member, step)
+          && !Defragmentation.overlaps(rewriting, step, length)
+          && !facts.waitedForCpu(member, step, length)) {
+        long from = step.fromNanos() - Math.round(length * 1e9);
+        lengths.add(new Length(length, member.ledBetween(from, step.toNanos())));
+      }
+    }
+    return lengths;
+  }
+
+  /**
+   * The low-rate probe's longest recent stall, seconds. A stall under way counts with its time so
+   * far.
+   */
+  private static double ofProbe(MemberWindow member, Facts facts, SharedStalls shared) {
+    ClusterWindow cluster = facts.window();
+    DiskProbeReport probe = member.local().probe();
+    if (probe == null) {
+      return 0;
+    }
+    List<Defragmentation> rewriting = facts.of(member).defragmentations();
+    boolean busy = !rewriting.isEmpty() && rewriting.getLast().underWay();
+    boolean hangs = !busy || probe.underWayNanos() >= cluster.timing(member).leadershipLostNanos();
+    long longest = hangs ? probe.underWayNanos() : 0;
+    for (Stall stall : probe.lastStalls()) {
+      boolean lately =
+          stall
+              .at()
+              .plusNanos(stall.nanos() + Thresholds.EVENT_WINDOW_NANOS)
+              .isAfter(cluster.now());
+      if (lately
+          && stall.origin() == StallOrigin.DISK
+          && !shared.has(member, stall, cluster)
+          && !Defragmentation.overlaps(rewriting, stall, cluster)) {
+        longest = Math.max(longest, stall.nanos());
+      }
+    }
+    return longest / 1e9;
+  }
+
+  private static @Nullable Suspicion stall(MemberWindow member, Facts facts, SharedStalls shared) {
+    ClusterWindow cluster = facts.window();
+    StallSeverity scale = StallSeverity.of(member, cluster);
+    double longest = 0;
+    int lateStalls = 0;
+    boolean led = false;
+    for (Length length : lengths(member, facts, shared, scale.counts())) {
+      longest = Math.max(longest, length.seconds());
+      led |= length.led() && scale.risky(length.seconds());
+      lateStalls++;
+    }
+    // A member that does not sync does not wait for its disk either.
+    double probed = facts.of(member).unsafe() ? 0 : ofProbe(member, facts, shared);
+    boolean byProbe = probed > longest;
+    longest = Math.max(longest, probed);
+    String rhythm = rhythm(member, cluster);
+    boolean leads = cluster.leads(member);
+    StallSeverity.Stalls stalls = new StallSeverity.Stalls(longest, lateStalls, leads || led);
+    if (!scale.reportable(stalls)) {
+      return rhythm.isEmpty() || !shared.lately().isEmpty() ? null : periodic(member, rhythm);
+    }
+    double failures =
+        Lookback.growthOf(
+            member,
+            EtcdMetric.HEARTBEAT_SEND_FAILURES,
+            cluster.nowNanos(),
+            Thresholds.EVENT_WINDOW_NANOS);
+    DiskProbeReport probe = member.local().probe();
+    boolean hangs = byProbe && probe != null && probe.underWayNanos() >= longest * 1e9;
+    Suspicion stall =
+        Suspicion.of(member, Cause.DISK_STALL, scale.severity(stalls))
+            .text(
+                what(byProbe, hangs)
+                    + FigureText.seconds(longest)
+                    + (hangs ? " and still does" : "")
+                    + (lateStalls > 1 ? ", and " + (lateStalls - 1) + " more were beyond 2H" : "")
+                    + (leads ? " on the leader: " : led ? " while it led: " : " on a follower: ")
+                    + scale.meaning(stalls)
+                    + (rhythm.isEmpty() ? "" : "; " + rhythm)
+                    + TimingText.assumed(member, cluster))
+            .evidence(
+                "longest_fsync_seconds", longest, byProbe ? "etcd-probe" : EtcdMetric.WAL_FSYNC)
+            .evidence("stalls_beyond_2h", lateStalls, EtcdMetric.WAL_FSYNC)
+            .evidence("leadership_at_risk_seconds", scale.riskSeconds(), "(E-1)H")
+            .evidence("late_heartbeats", failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
+            .advice(
+                (leads && cluster.otherVoters(member) != ClusterWindow.OtherVoters.NONE
+                        ? "move the leadership away first (etcdctl move-leader); "
+                        : "")
+                    + Cause.DISK_STALL.advice(member.name()));
+    // The probe's own write is direct evidence. etcd's histogram also counts waits for a CPU.
+    return facts.of(member).blockedOnDisk() ? stall.asMeasured() : stall;
+  }
+
+  private static String what(boolean byProbe, boolean hangs) {
+    if (hangs) {
+      return "a small write of the probe on its volume has hung for ";
+    }
+    return byProbe
+        ? "a small write of the probe on its volume took "
+        : "an fdatasync of the WAL took about ";
+  }
+
+  /** The period of its stalls and the time of the next one; empty if they are not periodic. */
+  private static String rhythm(MemberWindow member, ClusterWindow cluster) {
+    List<Long> times = member.stalls().stream().map(WalStall::atNanos).toList();
+    Periodicity found = Periodicity.of(times, Lookback.POLL_NANOS).orElse(null);
+    if (found == null || found.nextNanos() - cluster.nowNanos() < -found.periodNanos()) {
+      return "";
+    }
+    long longest = member.stalls().stream().mapToLong(WalStall::nanos).max().orElse(0);
+    Instant next = cluster.now().plusNanos(found.nextNanos() - cluster.nowNanos());
+    return "stalls of up to %s come every %s (%s so far), the next at about %s"
+        .formatted(
+            FigureText.nanos(longest),
+            FigureText.nanos(found.periodNanos()),
+            found.count(),
+            next.truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private static Suspicion periodic(MemberWindow member, String rhythm) {
+    long longest = member.stalls().stream().mapToLong(WalStall::nanos).max().orElse(0);
+    return Suspicion.of(member, Cause.DISK_STALL, Severity.INFO)
+        .text(rhythm)
+        .evidence("longest_fsync_seconds", longest / 1e9, EtcdMetric.WAL_FSYNC)
+        .evidence("stalls", member.stalls().size(), EtcdMetric.WAL_FSYNC)
+        .advice(
+            "check for scheduled jobs on the host or its storage: backups, scrubs, snapshots, log"
+                + " rotation, other tenants");
+  }
+}

@@ -1,0 +1,53 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member without durable writes: with {@code --unsafe-no-fsync} it confirms writes that are only
+ * in the kernel's memory. Its command line shows the flag. If the setting comes from the
+ * environment or from a configuration file, the histogram shows it. Such a member syncs when it
+ * creates a file but never when it appends (server/storage/wal/wal.go, sync), so entries get
+ * committed while the count of syncs stays the same.
+ */
+public final class DurabilityRule implements MemberRule {
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    if (WalSyncs.disabledByFlag(member)) {
+      String source = member.local().start() == null ? "/debug/vars" : "/proc";
+      return suspicion(member, cluster, "it runs with --unsafe-no-fsync", source);
+    }
+    String seen = "it commits writes without any fdatasync of its WAL, as with --unsafe-no-fsync";
+    return facts.of(member).unsafe()
+        ? suspicion(member, cluster, seen, EtcdMetric.WAL_FSYNC)
+        : null;
+  }
+
+  private static double committed(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.growthOf(
+        member, EtcdMetric.PROPOSALS_COMMITTED, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
+  }
+
+  private static Suspicion suspicion(
+      MemberWindow member, ClusterWindow cluster, String what, String source) {
+    return Suspicion.of(member, Cause.NOT_DURABLE, Severity.WARNING)
+        .text(
+            what
+                + ": confirmed writes are not on its disk and are lost when its machine fails; its"
+                + " fdatasync and commit times do not describe its disk")
+        .evidence("unsafe_no_fsync", 1, source)
+        .evidence("committed_writes", committed(member, cluster), EtcdMetric.PROPOSALS_COMMITTED);
+  }
+}

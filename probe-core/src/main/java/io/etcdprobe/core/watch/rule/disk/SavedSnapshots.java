@@ -1,0 +1,92 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.SavedSnapshot;
+import io.etcdprobe.core.watch.fact.StallSeverity;
+import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+
+/**
+ * Snapshots saved by clients ({@code etcdctl snapshot save}) that slow a disk down. Most are
+ * written to etcd's own disk, without a limit. A snapshot without an effect is not reported, nor is
+ * one if the disk was as slow before or long after it.
+ */
+final class SavedSnapshots {
+
+  private SavedSnapshots() {}
+
+  /** Returns a suspicion of a disk, or one of maintenance instead if a snapshot is its reason. */
+  static Suspicion attribute(Suspicion disk, MemberWindow member, ClusterWindow cluster) {
+    return isWarning(disk) && slowSince(member, cluster) ? suspicion(member, disk) : disk;
+  }
+
+  /** Whether a disk's suspicion is more than a notice. */
+  private static boolean isWarning(Suspicion effect) {
+    return effect.cause() == Cause.DISK_STALL
+        || (effect.cause() == Cause.DISK_SLOW && effect.severity() != Severity.INFO);
+  }
+
+  /** Whether the disk has been slow since a snapshot, and only then. */
+  private static boolean slowSince(MemberWindow member, ClusterWindow cluster) {
+    SavedSnapshot snapshot = SavedSnapshot.latest(member).orElse(null);
+    if (snapshot == null) {
+      return false;
+    }
+    long now = cluster.nowNanos();
+    boolean explained = snapshot.explains(now);
+    double stall = StallSeverity.of(member, cluster).counts();
+    Buckets others = null;
+    for (Lookback.Step step :
+        Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, Thresholds.LONG_WINDOW_NANOS)) {
+      long began = step.toNanos() - Math.round(step.events().slowestOver() * 1e9);
+      if (snapshot.explains(began)) {
+        explained |= step.events().surelyOver(WalSyncs.SLOW_SECONDS) > 0;
+      } else {
+        others = others == null ? step.events() : others.plus(step.events());
+      }
+    }
+    DiskProbeReport probe = member.local().probe();
+    if (probe != null) {
+      explained |= probe.underWayNanos() > 0 && snapshot.explains(now - probe.underWayNanos());
+      for (Stall each : probe.lastStalls()) {
+        long began = cluster.nanosAt(each.at());
+        boolean counts = each.origin() == StallOrigin.DISK && each.nanos() >= stall * 1e9;
+        if (counts && now - began <= Thresholds.LONG_WINDOW_NANOS && !snapshot.explains(began)) {
+          return false;
+        }
+        explained |= counts && snapshot.explains(began);
+      }
+    }
+    return explained
+        && (others == null
+            || (others.surelyOver(stall) == 0 && others.mean() < WalSyncs.SLOW_SECONDS));
+  }
+
+  private static Suspicion suspicion(MemberWindow member, Suspicion effect) {
+    MetricsReading metrics = Lookback.last(member.metrics());
+    double bytes = metrics == null ? 0 : metrics.value(EtcdMetric.DB_SIZE);
+    return Suspicion.of(member.name(), Cause.MAINTENANCE, effect.severity())
+        .text(
+            "its disk is slow since a client took a snapshot of the database"
+                + (bytes > 0 ? " (" + FigureText.bytes(bytes) + ")" : "")
+                + ", as etcdctl snapshot save does: "
+                + effect.text())
+        .evidence(effect.evidence())
+        .evidence(List.of(new Evidence("db_bytes", bytes, EtcdMetric.DB_SIZE)))
+        .after(effect.afterNanos());
+  }
+}

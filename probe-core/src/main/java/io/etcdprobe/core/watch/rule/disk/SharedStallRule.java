@@ -1,0 +1,133 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.SharedStalls;
+import io.etcdprobe.core.watch.fact.StallSeverity;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Several members whose WALs stalled at the same moment, more often than by chance ({@link
+ * SharedStalls}). They have a common cause, and no single member is it: a host, storage or a power
+ * supply that they share, or a compaction, which all members make at the same time. It is as severe
+ * as its worst stall would be alone. A compaction is work rather than a fault, so it is a notice
+ * unless the leadership was at risk.
+ */
+public final class SharedStallRule implements Rule {
+
+  /** The window of stalls, and one of the longest intervals between readings before it. */
+  private static final long PAUSES_NANOS = Thresholds.EVENT_WINDOW_NANOS + Lookback.POLL_NANOS;
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    SharedStalls shared = facts.sharedStalls();
+    if (shared.lately().isEmpty()) {
+      return List.of();
+    }
+    Map<String, List<SharedStalls.Share>> byMember = new LinkedHashMap<>();
+    for (SharedStalls.Meeting meeting : shared.lately()) {
+      for (SharedStalls.Share share : meeting.shares()) {
+        byMember.computeIfAbsent(share.member().name(), name -> new ArrayList<>()).add(share);
+      }
+    }
+    Severity worst = Severity.INFO;
+    for (List<SharedStalls.Share> shares : byMember.values()) {
+      Severity severity = severity(shares, cluster);
+      worst = severity.compareTo(worst) > 0 ? severity : worst;
+    }
+    SharedStalls.Meeting longest =
+        shared.lately().stream()
+            .max(Comparator.comparingLong(SharedStalls.Meeting::longestNanos))
+            .orElseThrow();
+    return List.of(suspicion(shared, longest, worst, cluster));
+  }
+
+  private static Severity severity(List<SharedStalls.Share> shares, ClusterWindow cluster) {
+    MemberWindow member = shares.getFirst().member();
+    StallSeverity scale = StallSeverity.of(member, cluster);
+    long longest = 0;
+    boolean led = cluster.leads(member);
+    for (SharedStalls.Share share : shares) {
+      WalStall stall = share.stall();
+      longest = Math.max(longest, stall.nanos());
+      led |=
+          scale.risky(stall.nanos() / 1e9)
+              && member.ledBetween(stall.afterNanos() - stall.nanos(), stall.atNanos());
+    }
+    return scale.severity(new StallSeverity.Stalls(longest / 1e9, shares.size(), led));
+  }
+
+  private static Suspicion suspicion(
+      SharedStalls shared, SharedStalls.Meeting meeting, Severity severity, ClusterWindow cluster) {
+    long middle = meeting.fromNanos() / 2 + meeting.toNanos() / 2;
+    Instant when =
+        cluster.now().plusNanos(middle - cluster.nowNanos()).truncatedTo(ChronoUnit.SECONDS);
+    String names =
+        meeting.shares().stream()
+            .sorted(Comparator.comparing(share -> share.member().name()))
+            .map(share -> share.member().name() + " " + FigureText.nanos(share.stall().nanos()))
+            .collect(Collectors.joining(", "));
+    boolean all = meeting.shares().size() >= cluster.voters();
+    boolean compacting = meeting.shares().stream().allMatch(share -> compacts(share, cluster));
+    boolean notice = compacting && severity != Severity.CRITICAL;
+    Suspicion suspicion =
+        Suspicion.of(Finding.CLUSTER, Cause.SHARED_STALL, notice ? Severity.INFO : severity)
+            .text(
+                (all
+                        ? "all members"
+                        : meeting.shares().size() + " of " + cluster.voters() + " members")
+                    + " stalled at the same moment, at about "
+                    + when
+                    + " ("
+                    + names
+                    + ")"
+                    + (shared.all() > 1 ? ", and " + times(shared.all() - 1) + " before" : "")
+                    + (compacting
+                        ? ": they compacted their databases then"
+                        : ": they share a host, storage or power"))
+            .evidence("members_stalled", meeting.shares().size(), EtcdMetric.WAL_FSYNC)
+            .evidence("longest_fsync_seconds", meeting.longestNanos() / 1e9, EtcdMetric.WAL_FSYNC)
+            .evidence("shared_stalls", shared.all(), EtcdMetric.WAL_FSYNC)
+            .evidence("expected_by_chance", shared.byChance(), EtcdMetric.WAL_FSYNC);
+    return compacting
+        ? suspicion.advice(
+            "measure the disks at a quiet hour with etcd-probe disk --no-burst; a compaction does"
+                + " less at once if it comes more often (kube-apiserver"
+                + " --etcd-compaction-interval)")
+        : suspicion;
+  }
+
+  /** Whether its member compacted during a stall: a compaction pauses after each batch of keys. */
+  private static boolean compacts(SharedStalls.Share share, ClusterWindow cluster) {
+    WalStall stall = share.stall();
+    return Lookback.steps(
+            share.member(), EtcdMetric.COMPACTION_PAUSE, cluster.nowNanos(), PAUSES_NANOS)
+        .stream()
+        .filter(step -> step.fromNanos() - stall.atNanos() <= 0)
+        .filter(step -> stall.afterNanos() - step.toNanos() <= 0)
+        .anyMatch(step -> step.events().count() > 0);
+  }
+
+  private static String times(int times) {
+    return times == 1 ? "once" : times + " times";
+  }
+}

@@ -1,0 +1,176 @@
+package io.etcdprobe.core.watch.rule.disk;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.HostReading.Volume;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the volumes of the local member's database and WAL. etcd preallocates the next WAL segment
+ * of 64,000,000 bytes before it needs it, and exits if that fails (file_pipeline.go, wal.go). It
+ * also exits if it cannot write a page of the database. So with less free space than two segments
+ * it is about to exit. A warning comes before that.
+ */
+public final class VolumeRule implements MemberRule {
+
+  /** Two WAL segments (etcd: wal.go SegmentSizeBytes): the one prepared and the next. */
+  private static final long TWO_SEGMENTS = 2L * 64 * 1000 * 1000;
+
+  /** The warning level of NodeFilesystemAlmostOutOfSpace in the node exporter's mixin. */
+  private static final double LITTLE = 0.05;
+
+  /** A volume that loses a smaller part of its free space in that time is not full soon. */
+  private static final double LEAST_PART =
+      Thresholds.TREND_NANOS / 1e9 / QuotaForecast.HORIZON_SECONDS;
+
+  /** The database file grows in steps of 16 MiB (bbolt, DefaultAllocSize). */
+  private static final long TWO_GROWTH_STEPS = 32L << 20;
+
+  /** The volumes of a reading. */
+  private enum Role {
+    /** That of the database, which holds the WAL too unless there is one for {@link #WAL}. */
+    DATA,
+    WAL,
+    /** That of the probe's directory, unless it is one of the others. */
+    PROBED;
+
+    @Nullable Volume of(@Nullable HostReading host) {
+      if (host == null) {
+        return null;
+      }
+      MemberVolumes known = host.memberVolumes();
+      if (known == null) {
+        return this == PROBED ? host.volume() : null;
+      }
+      return switch (this) {
+        case DATA -> known.data().volume();
+        case WAL -> known.wal() == null ? null : known.wal().volume();
+        case PROBED -> known.data().probed() || known.ofWal().probed() ? null : host.volume();
+      };
+    }
+  }
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    HostReading host = Lookback.fresh(member.local().host(), cluster.nowNanos());
+    Suspicion worst = null;
+    for (Role role : Role.values()) {
+      Suspicion found = host == null ? null : suspect(member, cluster, host, role);
+      if (found != null && (worst == null || found.severity().compareTo(worst.severity()) > 0)) {
+        worst = found;
+      }
+    }
+    return worst;
+  }
+
+  private static @Nullable Suspicion suspect(
+      MemberWindow member, ClusterWindow cluster, HostReading host, Role role) {
+    Volume volume = role.of(host);
+    if (volume == null) {
+      return null;
+    }
+    MemberVolumes known = host.memberVolumes();
+    boolean onlyDatabase = role == Role.DATA && known != null && known.wal() != null;
+    String name =
+        onlyDatabase ? "its database volume" : role == Role.WAL ? "its WAL volume" : "its volume";
+    String free = FigureText.bytes(volume.freeBytes());
+    if (volume.readOnly()) {
+      return suspicion(member, volume, Severity.CRITICAL)
+          .text(name + " is read-only: etcd ends itself at its next write")
+          .advice(
+              "check the kernel's log for I/O errors (dmesg); check the file system before it is"
+                  + " mounted read-write again");
+    }
+    Long inodes = volume.freeInodes();
+    boolean fewInodes = inodes != null && inodes < Thresholds.FEW_INODES;
+    if (volume.freeBytes() < (onlyDatabase ? TWO_GROWTH_STEPS : TWO_SEGMENTS) || fewInodes) {
+      return suspicion(member, volume, Severity.CRITICAL)
+          .text(
+              "%s has %s%s free, %s"
+                  .formatted(
+                      name,
+                      free,
+                      fewInodes ? " and " + inodes + " inodes" : "",
+                      onlyDatabase
+                          ? "and etcd exits when it cannot write to the database"
+                          : "too little for the next WAL segments of 64 MB: etcd ends itself when"
+                              + " it cannot create one"))
+          .advice(
+              "free some space at once, not in etcd's own directory; move other data off the"
+                  + " volume");
+    }
+    Double seconds = secondsUntilFull(member, role, volume, cluster);
+    if (seconds != null && seconds < QuotaForecast.HORIZON_SECONDS) {
+      return suspicion(member, volume, Severity.WARNING)
+          .text(
+              name
+                  + " fills up: at the pace of the last minutes it is full in "
+                  + FigureText.seconds(seconds))
+          .advice("find what else grows on it: logs, images, backups");
+    }
+    double part = (double) volume.freeBytes() / volume.sizeBytes();
+    return volume.freeBytes() >= LITTLE * volume.sizeBytes()
+            || volume.freeBytes() >= Thresholds.PLENTY_BYTES
+        ? null
+        : suspicion(member, volume, Severity.WARNING)
+            .text("%s has %s free, %s of it".formatted(name, free, FigureText.percent(part)));
+  }
+
+  /** Time until the volume is full at the growth of the last minutes; null if it does not fill. */
+  private static @Nullable Double secondsUntilFull(
+      MemberWindow member, Role role, Volume now, ClusterWindow cluster) {
+    ReadResult<HostReading> first = before(member, cluster, Thresholds.TREND_NANOS);
+    Volume then = role.of(answer(first));
+    Volume second = role.of(answer(before(member, cluster, Thresholds.TREND_NANOS * 2 / 3)));
+    Volume third = role.of(answer(before(member, cluster, Thresholds.TREND_NANOS / 3)));
+    if (first == null || then == null || second == null || third == null) {
+      return null;
+    }
+    double used = then.freeBytes() - now.freeBytes();
+    // A snapshot or a segment takes space once. A steady pace shows in each third of the time.
+    double least =
+        Math.min(
+            then.freeBytes() - second.freeBytes(),
+            Math.min(second.freeBytes() - third.freeBytes(), third.freeBytes() - now.freeBytes()));
+    if (used < then.freeBytes() * LEAST_PART || least < Thresholds.STEADY_SHARE * used / 3) {
+      return null;
+    }
+    return now.freeBytes() / (used / ((cluster.nowNanos() - first.endNanos()) / 1e9));
+  }
+
+  private static @Nullable HostReading answer(@Nullable ReadResult<HostReading> outcome) {
+    return outcome == null ? null : outcome.answer();
+  }
+
+  /** The last reading of the machine that is at least this old, null if there is none. */
+  private static @Nullable ReadResult<HostReading> before(
+      MemberWindow member, ClusterWindow cluster, long age) {
+    ReadResult<HostReading> found = null;
+    for (ReadResult<HostReading> outcome : member.local().host()) {
+      if (outcome.ok() && cluster.nowNanos() - outcome.endNanos() >= age) {
+        found = outcome;
+      }
+    }
+    return found;
+  }
+
+  private static Suspicion suspicion(MemberWindow member, Volume volume, Severity severity) {
+    return Suspicion.of(member, Cause.DISK_FULL, severity)
+        .evidence("volume_free_bytes", volume.freeBytes(), "statvfs")
+        .evidence("volume_size_bytes", volume.sizeBytes(), "statvfs")
+        .after(severity == Severity.CRITICAL ? 0 : Thresholds.LASTING_NANOS);
+  }
+}

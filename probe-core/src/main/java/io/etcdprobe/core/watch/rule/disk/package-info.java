@@ -1,0 +1,5 @@
+/** Rules about slow, stalling, hanging and full disks. */
+@NullMarked
+package io.etcdprobe.core.watch.rule.disk;
+
+import org.jspecify.annotations.NullMarked;

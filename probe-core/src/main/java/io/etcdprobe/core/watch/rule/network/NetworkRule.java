@@ -1,0 +1,296 @@
+package io.etcdprobe.core.watch.rule.network;
+
+import static io.etcdprobe.core.watch.fact.Retransmissions.RESENT_NANOS;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Retransmissions;
+import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The network between members, judged by reads. A linearizable read through a member needs the
+ * quorum's answer over the member's links; a serializable read needs no other member. If the first
+ * takes longer, the network or the disks are slow, and the disks have metrics.
+ *
+ * <p>Without metrics of the disks, the cause remains open ({@link Cause#SLOW_REQUESTS}).
+ *
+ * <p>A follower's bad links slow only its own reads. A leader's bad links slow all reads, so if all
+ * followers are affected, the finding is on the leader. Slow is a median of half a heartbeat
+ * interval or more on a member's own links (by etcd's tuning guide, the interval is about the round
+ * trip). Members that are always so far apart are no fault. Loss is when some requests take long
+ * and others do not ({@link Retransmissions}).
+ */
+public final class NetworkRule implements Rule {
+
+  private enum Links {
+    GOOD,
+    SLOW,
+    LOSING
+  }
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || cluster.members().size() < 2) {
+      return List.of();
+    }
+    List<MemberWindow> slow = new ArrayList<>();
+    List<MemberWindow> losing = new ArrayList<>();
+    int followers = 0;
+    for (MemberWindow member : cluster.members()) {
+      boolean follows = !member.is(leader);
+      followers += follows && !member.raft().isEmpty() ? 1 : 0;
+      boolean well = disksSeen(member, leader, cluster) && linksHealthy(member, leader, facts);
+      switch (well ? Links.GOOD : links(member, leader, facts)) {
+        case SLOW -> slow.add(member);
+        case LOSING -> losing.add(member);
+        case GOOD -> {}
+      }
+    }
+    List<Suspicion> suspicions = new ArrayList<>();
+    blame(slow, leader, followers, Cause.NETWORK_SLOW, facts, suspicions);
+    blame(losing, leader, followers, Cause.NETWORK_LOSS, facts, suspicions);
+    return suspicions;
+  }
+
+  /**
+   * Whether metrics exist for the disks behind a request through a member: its own, the leader's,
+   * and those of a quorum.
+   */
+  private static boolean disksSeen(
+      MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
+    long seen =
+        cluster.members().stream().filter(each -> !each.learner() && each.diskSeen()).count();
+    return member.diskSeen() && leader.diskSeen() && seen >= cluster.quorum();
+  }
+
+  private static void blame(
+      List<MemberWindow> bad,
+      MemberWindow leader,
+      int followers,
+      Cause cause,
+      Facts facts,
+      List<Suspicion> suspicions) {
+    ClusterWindow cluster = facts.window();
+    if (bad.isEmpty()) {
+      return;
+    }
+    long badFollowers =
+        cluster.members().stream()
+            .filter(member -> !member.is(leader))
+            .filter(member -> bad.contains(member) || lastReadSlow(member, leader, cluster))
+            .count();
+    if ((followers > 1 && badFollowers == followers) || bad.stream().anyMatch(leader::is)) {
+      suspicions.add(suspicion(leader, bad.getFirst(), leader, cause, facts));
+      return;
+    }
+    for (MemberWindow member : bad) {
+      suspicions.add(suspicion(member, member, leader, cause, facts));
+    }
+  }
+
+  /**
+   * Whether a member's latest read was slow too. For members that are polled too seldom for a
+   * finding of their own: a sidecar polls its local member more often than the others. If all are
+   * slow, the leader is the cause.
+   */
+  private static boolean lastReadSlow(
+      MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
+    List<ReadResult<Long>> reads = reads(member, cluster);
+    if (reads.isEmpty()
+        || reads.size() >= Thresholds.ENOUGH_SAMPLES
+        || !QuorumReads.answered(reads.getLast())) {
+      return false;
+    }
+    long extra = reads.getLast().nanos() - alone(member, cluster);
+    return extra - ofQuorum(member, leader, cluster) >= cluster.timing(member).heartbeatNanos() / 2;
+  }
+
+  /** The usual time of a read that needs no other member. */
+  private static long alone(MemberWindow member, ClusterWindow cluster) {
+    List<ReadResult<Long>> reads =
+        Lookback.within(
+            member.canary().serializable(), cluster.nowNanos(), Thresholds.WINDOW_NANOS);
+    return reads.isEmpty() ? member.distanceNanos() : Lookback.median(reads);
+  }
+
+  /**
+   * The part of a follower's reads that is not on its own link: the leader asks a quorum for each
+   * (etcd's v3_server.go, linearizableReadLoop), and its own reads show how long that takes.
+   */
+  private static long ofQuorum(MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
+    List<ReadResult<Long>> reads = member.is(leader) ? List.of() : reads(leader, cluster);
+    return reads.isEmpty() ? 0 : Math.max(0, Lookback.median(reads) - alone(leader, cluster));
+  }
+
+  private static Links links(MemberWindow member, MemberWindow leader, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    long cpuWait = Math.max(0, alone(member, cluster) - member.distanceNanos());
+    long limit = cluster.timing(member).heartbeatNanos() / 2;
+    if (cpuWait >= limit) {
+      return Links.GOOD;
+    }
+    List<ReadResult<Long>> reads = reads(member, cluster);
+    long extra = Lookback.median(reads) - alone(member, cluster);
+    if (reads.size() >= Thresholds.ENOUGH_SAMPLES
+        && member.distanceNanos() > 0
+        && extra - ofQuorum(member, leader, cluster) >= limit
+        && extra >= QuorumReads.allowanceNanos(cluster, cpuWait)) {
+      if (facts.probe().recentlyExplains(extra)) {
+        return Links.GOOD;
+      }
+      boolean otherDelays =
+          disksLookLikeLoss(facts) || facts.probe().recentlyExplains(RESENT_NANOS);
+      return Retransmissions.uneven(reads) && !otherDelays ? Links.LOSING : Links.SLOW;
+    }
+    // Without disk metrics the finding is only "slow requests", so less proof is needed.
+    if (disksSeen(member, leader, cluster) && facts.probe().recentlyExplains(RESENT_NANOS)) {
+      return Links.GOOD;
+    }
+    List<ReadResult<Long>> requests = requests(member, cluster);
+    requests.removeIf(
+        request ->
+            request.nanos() >= RESENT_NANOS && facts.probe().recentlyExplains(request.nanos()));
+    boolean losing =
+        Retransmissions.some(requests, member.distanceNanos() + RESENT_NANOS)
+            && !lateAlone(member, cluster.nowNanos())
+            && !disksLookLikeLoss(facts);
+    return losing ? Links.LOSING : Links.GOOD;
+  }
+
+  /** Returns whether a disk was slow enough to delay some requests as much as a lost packet. */
+  private static boolean disksLookLikeLoss(Facts facts) {
+    return facts.members().stream()
+            .anyMatch(member -> member.longestFsyncSeconds() * 1e9 >= RESENT_NANOS / 2.0)
+        || LongStream.of(Thresholds.WINDOW_NANOS, Thresholds.RESPONSE_WINDOW_NANOS)
+            .anyMatch(
+                window ->
+                    QuorumReads.fsyncP90Seconds(facts.window(), window)
+                        >= Thresholds.SLOW_FSYNC_MEAN_SECONDS);
+  }
+
+  private static List<ReadResult<Long>> reads(MemberWindow member, ClusterWindow cluster) {
+    return QuorumReads.within(member, cluster, Thresholds.WINDOW_NANOS);
+  }
+
+  /** Returns the recent requests that need the quorum. */
+  private static List<ReadResult<Long>> requests(MemberWindow member, ClusterWindow cluster) {
+    long window = QuorumReads.settledNanos(member, cluster, Thresholds.RESPONSE_WINDOW_NANOS);
+    List<ReadResult<Long>> requests =
+        new ArrayList<>(
+            Lookback.within(member.canary().linearizable(), cluster.nowNanos(), window));
+    requests.addAll(Lookback.within(member.canary().puts(), cluster.nowNanos(), window));
+    return requests;
+  }
+
+  /**
+   * Returns whether the kernel sees nothing wrong with the links that a member's reads use. A
+   * follower uses its link to the leader, and the leader uses all of its links.
+   */
+  private static boolean linksHealthy(MemberWindow member, MemberWindow leader, Facts facts) {
+    long heartbeat = facts.window().timing(member).heartbeatNanos();
+    return facts.window().members().stream()
+        .filter(follower -> !follower.is(leader) && (member.is(leader) || member.is(follower)))
+        .map(follower -> facts.pathsBetween(follower, leader))
+        .allMatch(
+            paths -> !paths.isEmpty() && paths.stream().allMatch(path -> path.clear(heartbeat)));
+  }
+
+  /**
+   * Whether a request that needs no other member was late too: a processor was busy, or packets
+   * between the member and the probe were lost.
+   */
+  private static boolean lateAlone(MemberWindow member, long now) {
+    long distance = member.distanceNanos();
+    return Lookback.within(member.canary().serializable(), now, Thresholds.RESPONSE_WINDOW_NANOS)
+            .stream()
+            .anyMatch(read -> Retransmissions.late(read, distance + RESENT_NANOS / 2))
+        || Lookback.within(member.raft(), now, Thresholds.RESPONSE_WINDOW_NANOS).stream()
+            .anyMatch(answer -> Retransmissions.late(answer, distance + RESENT_NANOS));
+  }
+
+  private static Suspicion suspicion(
+      MemberWindow suspect, MemberWindow seen, MemberWindow leader, Cause cause, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<ReadResult<Long>> reads =
+        Lookback.within(seen.canary().linearizable(), cluster.nowNanos(), Thresholds.WINDOW_NANOS);
+    long median = Lookback.median(reads);
+    long slowest =
+        (cause == Cause.NETWORK_LOSS ? requests(seen, cluster) : reads)
+            .stream().filter(ReadResult::ok).mapToLong(ReadResult::nanos).max().orElse(0);
+    long alone = alone(seen, cluster);
+    boolean disksSeen = disksSeen(seen, leader, cluster);
+    boolean usual = cause == Cause.NETWORK_SLOW && usual(seen, leader, median - alone, cluster);
+    String what =
+        cause == Cause.NETWORK_SLOW
+            ? "reads that need its peers take "
+                + FigureText.nanos(median)
+                + ", reads that do not "
+                + FigureText.nanos(alone)
+                + (usual
+                    ? ", as in all of the last "
+                        + FigureText.nanos(
+                            cluster.nowNanos()
+                                - seen.canary().linearizable().getFirst().startNanos())
+                    : "")
+                + (!disksSeen
+                    ? ""
+                    : usual
+                        ? ": the members are far apart, or the network was slow before"
+                        : "; neither disks nor processors explain it")
+                + TimingText.assumed(seen, cluster)
+            : "some requests that need its peers take up to "
+                + FigureText.nanos(slowest)
+                + " and most do not"
+                + (disksSeen ? ": messages get lost and are sent again" : "");
+    return Suspicion.of(
+            suspect,
+            disksSeen ? cause : Cause.SLOW_REQUESTS,
+            usual ? Severity.INFO : Severity.WARNING)
+        .text(
+            what
+                + (suspect.is(seen) ? "" : " (measured through " + seen.name() + " and the others)")
+                + (disksSeen ? "" : "; " + unseen(cluster)))
+        .evidence("median_linearizable_read_seconds", median / 1e9, "KV.Range")
+        .evidence("slowest_linearizable_read_seconds", slowest / 1e9, "KV.Range")
+        .evidence("median_serializable_read_seconds", alone / 1e9, "KV.Range")
+        .after(Thresholds.CONFIRM_NANOS);
+  }
+
+  /**
+   * Whether the way between the members is long rather than slow: it takes less than a heartbeat
+   * interval, as etcd's tuning guide wants it, and took as long in each read that is kept, those of
+   * the last minute.
+   */
+  private static boolean usual(
+      MemberWindow seen, MemberWindow leader, long extra, ClusterWindow cluster) {
+    long quickest =
+        seen.canary().linearizable().stream()
+                .filter(QuorumReads::answered)
+                .mapToLong(ReadResult::nanos)
+                .min()
+                .orElse(0)
+            - alone(seen, cluster);
+    return extra - ofQuorum(seen, leader, cluster) < cluster.timing(seen).heartbeatNanos()
+        && quickest >= extra / 2;
+  }
+
+  private static String unseen(ClusterWindow cluster) {
+    List<String> names = cluster.disksUnseen().stream().map(MemberWindow::name).sorted().toList();
+    return (names.isEmpty() ? "the disks" : "the disks of " + String.join(", ", names))
+        + " are not seen, so it may be a disk that stalls or the network";
+  }
+}

@@ -1,0 +1,106 @@
+package io.etcdprobe.core.watch.rule.network;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LinkHeartbeats;
+import io.etcdprobe.core.watch.fact.PathState;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+
+/**
+ * Reports a broken link between followers that both follow the leader. Clients notice nothing, but
+ * the cluster may not survive the loss of the leader. See {@link LinkHeartbeats} for the signal.
+ */
+public final class PeerLinkRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || kernelSeesIt(facts)) {
+      return List.of();
+    }
+    List<String> names =
+        cluster.members().stream()
+            .filter(member -> !member.is(leader) && lacksLink(member, cluster))
+            .map(MemberWindow::name)
+            .sorted()
+            .toList();
+    if (names.isEmpty()) {
+      return List.of();
+    }
+    String who =
+        names.size() == 2
+            ? String.join(" and ", names) + " cannot reach each other"
+            : String.join(", ", names) + " cannot reach all other followers";
+    return List.of(
+        Suspicion.of(Finding.CLUSTER, Cause.PEER_LINK_DOWN, Severity.WARNING)
+            .text(
+                "%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
+            .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES)
+            .after(Thresholds.CONFIRM_NANOS));
+  }
+
+  /** On a member's machine the kernel names the peer, which makes a more exact finding. */
+  private static boolean kernelSeesIt(Facts facts) {
+    return facts.members().stream()
+        .anyMatch(
+            member ->
+                member.paths().stream()
+                    .map(PathState::path)
+                    .anyMatch(
+                        path ->
+                            !path.open().isEmpty() && LinkHeartbeats.silent(member, path.peer())));
+  }
+
+  private static boolean lacksLink(MemberWindow member, ClusterWindow cluster) {
+    List<ReadResult<MetricsReading>> pages =
+        Lookback.within(member.metrics(), cluster.nowNanos(), Lookback.POLL_NANOS);
+    if (pages.isEmpty() || !pages.getLast().ok()) {
+      return false;
+    }
+    List<MemberWindow> peers =
+        peers(member, cluster, pages.getLast().startNanos() - Thresholds.SETTLING_NANOS);
+    if (peers.stream().anyMatch(peer -> LinkHeartbeats.disconnected(member, peer.id()))) {
+      return true;
+    }
+    LinkHeartbeats heard = LinkHeartbeats.of(member, peers.size());
+    return heard != null && heard.atMost() < peers(member, cluster, heard.sinceNanos()).size();
+  }
+
+  /** Returns the peers that ran and had a leader ever since, provided that the member did too. */
+  private static List<MemberWindow> peers(MemberWindow member, ClusterWindow cluster, long since) {
+    return followedSince(member, cluster, since)
+        ? cluster.members().stream()
+            .filter(peer -> !peer.is(member) && followedSince(peer, cluster, since))
+            .toList()
+        : List.of();
+  }
+
+  private static boolean followedSince(MemberWindow member, ClusterWindow cluster, long since) {
+    if (Lookback.fresh(member.raft(), cluster.nowNanos()) == null) {
+      return false;
+    }
+    for (ReadResult<RaftReading> reading : member.raft().reversed()) {
+      RaftReading raft = reading.answer();
+      if (raft == null || !raft.hasLeader()) {
+        return false;
+      }
+      if (reading.startNanos() - since <= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,246 @@
+package io.etcdprobe.core.watch.rule.network;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network between members, judged by their own round trips to each other. etcd shows a smoothed
+ * value twice in half a minute (rafthttp/probing_status.go), so this finds links that are slow for
+ * minutes. etcd's own alert (etcdMemberCommunicationSlow) needs 150 ms over five minutes. The
+ * finding is on the member with the most slow links. The value is smoothed (each new trip counts an
+ * eighth, one every 4 s), so it stays high for a minute after the links have healed. It counts if
+ * it was as high half a minute before and no read has crossed the link quickly since. etcd goes on
+ * recording the last value of a peer that is dead, so both ends must be alive.
+ *
+ * <p>Half of these trips are of connections that etcd makes anew each time, so the figure tends to
+ * one and a half round trips, with TLS to two (docs/decisions/0025-peer-connections.md). Below two
+ * it is only a hint. If the kernel's figures are available, they count instead ({@link PathState}).
+ */
+public final class RoundTripRule implements Rule {
+
+  /** Long enough for three of the values that etcd records every 30s. */
+  private static final long TRIPS_NANOS = 90 * Lookback.SECOND + Lookback.POLL_NANOS;
+
+  /** With TLS, etcd's figure tends to two round trips. */
+  private static final double HANDSHAKES = 2;
+
+  /** A little less than the 30 s after which etcd reports a round trip of the same kind again. */
+  private static final long APART_NANOS = 25 * Lookback.SECOND;
+
+  /**
+   * A value that fell to less than this is falling. In a quarter of a minute, four trips over a
+   * healed link take off a third or more.
+   */
+  private static final double FALLING = 0.8;
+
+  /** After this time fifteen new trips have taken the value down to an eighth. */
+  private static final long FALLEN_NANOS = 60 * Lookback.SECOND;
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    if (cluster.leader().isEmpty() || cluster.members().size() < 2) {
+      return List.of();
+    }
+    List<Suspicion> suspicions = new ArrayList<>();
+    Map<String, Double> slowest = new HashMap<>();
+    Map<String, Integer> slowLinks = new HashMap<>();
+    for (MemberWindow member : cluster.members()) {
+      double limit = cluster.timing(member).heartbeatNanos() / 1e9;
+      for (MemberWindow other : cluster.members()) {
+        Buckets trips = trips(member, other.id(), cluster.nowNanos());
+        if (trips == null || trips.count() <= 1 || trips.mean() < limit) {
+          continue;
+        }
+        if (!connected(member, other, cluster)
+            || facts.pathsBetween(member, other).stream()
+                .anyMatch(state -> state.path().roundTripNanos() > 0)
+            || !staySlow(member, other.id(), limit, cluster)
+            || healed(member, other, cluster)) {
+          continue;
+        }
+        for (String end : List.of(member.name(), other.name())) {
+          slowest.merge(end, trips.mean(), Math::max);
+          slowLinks.merge(end, 1, Integer::sum);
+        }
+      }
+    }
+    int most = slowLinks.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+    List<String> worst =
+        slowLinks.entrySet().stream()
+            .filter(end -> end.getValue() == most)
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    boolean everybody = worst.size() > 1 && worst.size() == cluster.members().size();
+    for (String name : everybody ? List.of(Finding.CLUSTER) : worst) {
+      double seconds = slowest.getOrDefault(name, slowest.getOrDefault(worst.getFirst(), 0.0));
+      suspicions.add(
+          Suspicion.of(
+                  name,
+                  Cause.NETWORK_SLOW,
+                  seconds >= HANDSHAKES * heartbeatSeconds(name, cluster)
+                      ? Severity.WARNING
+                      : Severity.INFO)
+              .text(
+                  ("etcd's own figure for the round trip to its peers is %s, as long as a heartbeat"
+                       + " interval; it counts handshakes too, so the true round trip is at least"
+                       + " half of it%s")
+                      .formatted(FigureText.seconds(seconds), assumed(name, cluster)))
+              .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
+              .advice(
+                  "measure the round trip between the members (ping, mtr); if it cannot be shorter,"
+                      + " give the cluster a longer heartbeat interval and election timeout")
+              .after(Thresholds.LASTING_NANOS));
+    }
+    return suspicions;
+  }
+
+  /** Whether both ends of a link run, and the first has a connection to the other. */
+  private static boolean connected(MemberWindow from, MemberWindow to, ClusterWindow cluster) {
+    MetricsReading page = Lookback.last(from.metrics());
+    return (page == null || page.byLabel(EtcdMetric.ACTIVE_PEERS).getOrDefault(to.id(), 1.0) > 0)
+        && runs(from, cluster)
+        && runs(to, cluster);
+  }
+
+  private static boolean runs(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.failing(member.raft(), cluster.nowNanos()) < Lookback.POLL_NANOS
+        || PeerReachability.of(member, cluster) == PeerReachability.REACHED;
+  }
+
+  private static double heartbeatSeconds(String name, ClusterWindow cluster) {
+    return cluster.members().stream()
+            .filter(member -> name.equals(Finding.CLUSTER) || name.equals(member.name()))
+            .mapToLong(member -> cluster.timing(member).heartbeatNanos())
+            .min()
+            .orElse(0)
+        / 1e9;
+  }
+
+  private static String assumed(String name, ClusterWindow cluster) {
+    for (MemberWindow member : cluster.members()) {
+      if (name.equals(Finding.CLUSTER) || name.equals(member.name())) {
+        return TimingText.assumed(member, cluster);
+      }
+    }
+    return "";
+  }
+
+  /**
+   * Whether a link is fast again, according to reads. No read crosses a link between two followers.
+   * If one of them had slow links to the leader or stood still within the minute that etcd's value
+   * needs to fall, and both answer quickly now, then the value is outdated.
+   */
+  private static boolean healed(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || one.is(leader) || other.is(leader)) {
+      return fastNow(one, other, cluster);
+    }
+    return (slowLately(one, cluster) || slowLately(other, cluster))
+        && fastNow(one, leader, cluster)
+        && fastNow(other, leader, cluster);
+  }
+
+  private static boolean slowLately(MemberWindow follower, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    long alone =
+        Lookback.median(
+            Lookback.within(follower.canary().serializable(), now, Thresholds.WINDOW_NANOS));
+    double limit =
+        Math.max(
+            cluster.timing(follower).heartbeatNanos() / 2.0,
+            QuorumReads.allowanceNanos(cluster, alone));
+    return !Lookback.within(follower.canary().linearizable(), now, FALLEN_NANOS).stream()
+            .allMatch(QuorumReads::answered)
+        || QuorumReads.within(follower, cluster, FALLEN_NANOS).stream()
+                .filter(read -> read.nanos() - alone >= limit)
+                .count()
+            >= Thresholds.ENOUGH_SAMPLES;
+  }
+
+  /**
+   * Whether the link between a follower and its leader is fast, according to the follower's reads.
+   */
+  private static boolean fastNow(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader == null || (!one.is(leader) && !other.is(leader))) {
+      return false;
+    }
+    MemberWindow follower = one.is(leader) ? other : one;
+    List<ReadResult<Long>> reads = QuorumReads.within(follower, cluster, Thresholds.WINDOW_NANOS);
+    if (reads.size() < Thresholds.ENOUGH_SAMPLES) {
+      // Reads are rare here.
+      reads =
+          QuorumReads.within(
+              follower, cluster, Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
+    }
+    return reads.size() >= Thresholds.ENOUGH_SAMPLES
+        && Lookback.median(reads) < cluster.timing(follower).heartbeatNanos() / 2;
+  }
+
+  private static @Nullable Buckets trips(MemberWindow member, String peer, long now) {
+    List<MetricsReading> readings = Lookback.answers(member.metrics(), now, TRIPS_NANOS);
+    return readings.size() < 2
+        ? null
+        : readings.getLast().histogramGrowth(EtcdMetric.PEER_RTT, peer, readings.getFirst());
+  }
+
+  /** The mean round trip from one reading to the next, seconds. */
+  private record Trips(long endNanos, double mean) {}
+
+  /**
+   * Whether the round trips have been slow for as long as it takes to see them twice, and do not
+   * get shorter. Over a link that has healed they get shorter.
+   */
+  private static boolean staySlow(
+      MemberWindow member, String peer, double limit, ClusterWindow cluster) {
+    Trips latest = null;
+    Trips before = null;
+    MetricsReading later = null;
+    long end = 0;
+    for (ReadResult<MetricsReading> outcome :
+        Lookback.within(member.metrics(), cluster.nowNanos(), TRIPS_NANOS).reversed()) {
+      MetricsReading reading = outcome.answer();
+      if (reading == null) {
+        continue;
+      }
+      Buckets step =
+          later == null ? null : later.histogramGrowth(EtcdMetric.PEER_RTT, peer, reading);
+      if (step != null && step.count() > 0) {
+        Trips seen = new Trips(end, step.mean());
+        latest = latest == null ? seen : latest;
+        if (latest.endNanos - end >= APART_NANOS) {
+          before = seen;
+          break;
+        }
+      }
+      later = reading;
+      end = outcome.endNanos();
+    }
+    return latest != null
+        && before != null
+        && before.mean >= limit
+        && latest.mean >= Math.max(limit, FALLING * before.mean);
+  }
+}

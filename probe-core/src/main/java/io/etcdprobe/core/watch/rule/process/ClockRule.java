@@ -1,0 +1,137 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members' clocks that differ, and jumps of the probe's own clock. etcd itself needs no common
+ * time, but certificates, clients' view of lease times, and readers of logs do. etcd warns from one
+ * second of difference on (rafthttp/probing_status.go).
+ *
+ * <p>An answer carries the member's time in whole seconds. The member read its clock between
+ * request and answer, which limits the difference to a little over a second. Many answers, each at
+ * another point of its second, limit it to about their round trip. Members are compared with the
+ * median clock, so that a wrong clock of the probe causes no finding.
+ */
+public final class ClockRule implements Rule {
+
+  /** etcd warns from this offset on (rafthttp/probing_status.go). */
+  private static final double APART_SECONDS = 1;
+
+  /** The bounds of a member's clock minus the probe's, seconds. */
+  private record Bounds(double least, double most) {
+    double middle() {
+      return (least + most) / 2;
+    }
+  }
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    if (Math.abs(cluster.clockStepNanos()) >= Lookback.SECOND) {
+      suspicions.add(ownStep(cluster.clockStepNanos()));
+      // Readings from before and after the jump cannot be compared.
+      return suspicions;
+    }
+    Map<String, Bounds> clocks = new LinkedHashMap<>();
+    for (MemberWindow member : cluster.members()) {
+      Bounds bounds = bounds(member, cluster);
+      if (bounds != null) {
+        clocks.put(member.name(), bounds);
+      }
+    }
+    if (clocks.size() < 2) {
+      return suspicions;
+    }
+    double[] middles = clocks.values().stream().mapToDouble(Bounds::middle).sorted().toArray();
+    // Of two clocks, the one nearer to the probe's counts as right.
+    double right =
+        middles.length == 2
+            ? (Math.abs(middles[0]) <= Math.abs(middles[1]) ? middles[0] : middles[1])
+            : middles[middles.length / 2];
+    clocks.forEach(
+        (member, bounds) -> {
+          double apart =
+              bounds.least() > right ? bounds.least() - right : Math.min(0, bounds.most() - right);
+          if (Math.abs(apart) >= APART_SECONDS) {
+            suspicions.add(wrong(member, apart));
+          }
+        });
+    return suspicions;
+  }
+
+  /** A sidecar rarely reads other members' metrics, so their Raft state stands in for those. */
+  private static @Nullable Bounds bounds(MemberWindow member, ClusterWindow cluster) {
+    Bounds bounds = bounds(member.metrics(), MetricsReading::serverSeconds, cluster);
+    return bounds != null ? bounds : bounds(member.raft(), RaftReading::serverSeconds, cluster);
+  }
+
+  private static <T> @Nullable Bounds bounds(
+      List<ReadResult<T>> results, Function<T, @Nullable Long> clock, ClusterWindow cluster) {
+    double least = Double.NEGATIVE_INFINITY;
+    double most = Double.POSITIVE_INFINITY;
+    int answers = 0;
+    for (ReadResult<T> outcome :
+        Lookback.within(results, cluster.nowNanos(), Thresholds.LONG_WINDOW_NANOS)) {
+      T reading = outcome.answer();
+      Long seconds = reading == null ? null : clock.apply(reading);
+      if (seconds == null) {
+        continue;
+      }
+      answers++;
+      least = Math.max(least, seconds - wall(outcome.endNanos(), cluster));
+      most = Math.min(most, seconds + 1 - wall(outcome.startNanos(), cluster));
+    }
+    // If the clock was set meanwhile, no single difference fits all answers.
+    return answers < Thresholds.ENOUGH_SAMPLES || least > most ? null : new Bounds(least, most);
+  }
+
+  private static double wall(long nanos, ClusterWindow cluster) {
+    return (cluster.now().toEpochMilli() - (cluster.nowNanos() - nanos) / 1e6) / 1e3;
+  }
+
+  private static Suspicion wrong(String member, double apart) {
+    return Suspicion.of(
+            member,
+            Cause.CLOCK,
+            Math.abs(apart) >= Thresholds.CLOCK_OFFSET_SECONDS ? Severity.WARNING : Severity.INFO)
+        .text(
+            "its clock is at least "
+                + FigureText.seconds(Math.abs(apart))
+                + (apart > 0 ? " ahead of" : " behind")
+                + " the others'")
+        .evidence("clock_difference_seconds", apart, "HTTP Date header")
+        .after(Thresholds.SUSTAINED_NANOS);
+  }
+
+  private static Suspicion ownStep(long nanos) {
+    return Suspicion.of(Finding.CLUSTER, Cause.CLOCK, Severity.INFO)
+        .text(
+            "the clock of etcd-probe's machine jumped %s by %s%s"
+                .formatted(
+                    nanos > 0 ? "forwards" : "back",
+                    FigureText.nanos(Math.abs((double) nanos)),
+                    nanos > 0 ? ", or the machine was suspended" : ""))
+        .evidence("clock_step_seconds", nanos / 1e9, "clock_gettime")
+        .advice("check the time service of etcd-probe's machine (chrony, systemd-timesyncd)");
+  }
+}

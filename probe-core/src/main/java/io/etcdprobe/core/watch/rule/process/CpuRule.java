@@ -1,0 +1,81 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Lateness;
+import io.etcdprobe.core.watch.fact.MemberFacts;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a process that gets no CPU, because it is stopped, throttled or crowded out. See {@link
+ * Lateness} for the signal. Its disk latencies are then unreliable, because they include its
+ * waiting.
+ */
+public final class CpuRule implements MemberRule {
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    MemberFacts state = facts.of(member);
+    if (state.starting() || state.cutPending() || !member.live()) {
+      return null;
+    }
+    if (state.unresponsive()) {
+      return hangs(member, facts);
+    }
+    Lateness lateness = state.lateness();
+    if (lateness.always()) {
+      return starved(member, lateness.medianNanos());
+    }
+    return lateness.veryLate() > 1 ? doubted(member, lateness.veryLate()) : null;
+  }
+
+  private static Suspicion hangs(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    RaftReading last = Lookback.last(member.raft());
+    boolean led = last != null && last.leads() && cluster.leader().isEmpty();
+    boolean noneToSpare = !member.learner() && facts.quorum().margin() <= 0;
+    return Suspicion.of(
+            member, Cause.CPU_STARVED, led || noneToSpare ? Severity.CRITICAL : Severity.WARNING)
+        .text(
+            (Lookback.failures(member.raft()) > 1
+                    ? "it accepts connections and has answered nothing for %s: the process is"
+                        + " paused or gets no processor"
+                    : "it has answered nothing for %s, though its connections are open: the process"
+                        + " is paused or gets no processor, or its host has just gone")
+                .formatted(FigureText.nanos(since)))
+        .evidence("silent_seconds", since / 1e9, "/debug/vars");
+  }
+
+  private static Suspicion starved(MemberWindow member, long late) {
+    return Suspicion.of(member, Cause.CPU_STARVED, Severity.WARNING)
+        .text(
+            "answers that need no disk come "
+                + FigureText.nanos(late)
+                + " too late, and the other members' answers do not: it lacks processor time")
+        .evidence("median_lateness_seconds", late / 1e9, "/debug/vars")
+        .after(Thresholds.CONFIRM_NANOS);
+  }
+
+  private static Suspicion doubted(MemberWindow member, long late) {
+    boolean often = late >= Thresholds.MANY_EVENTS;
+    return Suspicion.of(member, Cause.CPU_STARVED, often ? Severity.WARNING : Severity.INFO)
+        .text(
+            "answers that need no disk came late %s times in a few seconds%s"
+                .formatted(
+                    late,
+                    often
+                        ? ", and the other members' answers did not: it lacks processor time"
+                        : ": an apparently slow disk may be its processor"))
+        .evidence("late_answers", late, "/debug/vars");
+  }
+}

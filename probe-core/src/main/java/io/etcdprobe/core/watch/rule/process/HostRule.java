@@ -1,0 +1,92 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Steal time and pressure of the local member's machine. */
+public final class HostRule implements MemberRule {
+
+  /** The window of the kernel's shortest pressure average (Documentation/accounting/psi.rst). */
+  private static final long WINDOW_NANOS = 10 * Lookback.SECOND;
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    double stolen = ratio(member, cluster, HostReading::stealNanos, true);
+    if (stolen >= Thresholds.STEAL_RATIO) {
+      return suspicion(member, Severity.WARNING)
+          .text(
+              "the hypervisor takes %s of its machine's processor time away"
+                  .formatted(FigureText.percent(stolen)))
+          .evidence("cpu_stolen_ratio", stolen, "/proc/stat")
+          .advice(
+              "move the machine to a host that is not overcommitted, or buy processors of its own");
+    }
+    double memory = ratio(member, cluster, host -> host.pressure().memoryNanos(), false);
+    if (memory >= Thresholds.MEMORY_PRESSURE_RATIO) {
+      return suspicion(member, Severity.WARNING)
+          .text(
+              ("tasks of its machine wait for memory in %s of the time: etcd stalls if it is one of"
+                      + " them")
+                  .formatted(FigureText.percent(memory)))
+          .evidence("memory_pressure_ratio", memory, "/proc/pressure/memory")
+          .advice("find what uses the memory; etcd's database should stay in memory");
+    }
+    double cpu = ratio(member, cluster, host -> host.pressure().cpuNanos(), false);
+    return cpu < Thresholds.CPU_PRESSURE_RATIO
+        ? null
+        : suspicion(member, Severity.INFO)
+            .text(
+                "some task of its machine waits for a processor in %s of the time"
+                    .formatted(FigureText.percent(cpu)))
+            .evidence("cpu_pressure_ratio", cpu, "/proc/pressure/cpu");
+  }
+
+  /** How much a total grew, as a part of the window's time; 0 if unknown. */
+  private static double ratio(
+      MemberWindow member,
+      ClusterWindow cluster,
+      Function<HostReading, @Nullable Long> total,
+      boolean ofAllCpus) {
+    ReadResult<HostReading> first = null;
+    ReadResult<HostReading> last = null;
+    for (ReadResult<HostReading> outcome :
+        Lookback.within(member.local().host(), cluster.nowNanos(), WINDOW_NANOS)) {
+      if (outcome.ok()) {
+        first = first == null ? outcome : first;
+        last = outcome;
+      }
+    }
+    if (first == null || last == null || last.endNanos() - first.endNanos() < WINDOW_NANOS / 2) {
+      return 0;
+    }
+    HostReading before = first.answer();
+    HostReading after = last.answer();
+    Long then = before == null ? null : total.apply(before);
+    Long now = after == null ? null : total.apply(after);
+    if (after == null || then == null || now == null || now < then) {
+      return 0;
+    }
+    double time = last.endNanos() - first.endNanos();
+    return (now - then) / (ofAllCpus ? time * Math.max(1, after.cpus()) : time);
+  }
+
+  private static Suspicion suspicion(MemberWindow member, Severity severity) {
+    return Suspicion.of(member, Cause.CPU_STARVED, severity)
+        .after(Thresholds.LASTING_NANOS)
+        .asMeasured()
+        .asUnrelatedToDisk();
+  }
+}

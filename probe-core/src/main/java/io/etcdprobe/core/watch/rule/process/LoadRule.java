@@ -1,0 +1,193 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.ServerErrors;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Overloaded members, without a fault of disk, processor or network. */
+public final class LoadRule implements Rule {
+
+  /** The critical level of NodeFileDescriptorLimit in the node exporter's mixin. */
+  private static final double DESCRIPTORS_FULL = 0.9;
+
+  /** The critical level of etcdHighNumberOfFailedGRPCRequests in the etcd mixin. */
+  private static final double FAILED = 0.05;
+
+  /** Failures of the probe's own requests that the member counts with these codes. */
+  private static final Set<ReadError.Kind> OURS =
+      Set.of(ReadError.Kind.UNAVAILABLE, ReadError.Kind.TIMEOUT);
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    boolean elected = cluster.electedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
+    for (MemberWindow member : cluster.members()) {
+      MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
+      if (metrics == null) {
+        continue;
+      }
+      double pending = metrics.value(EtcdMetric.PROPOSALS_PENDING);
+      // Reads that were slow or failed count as slow applies, too.
+      double slowRequests =
+          Lookback.growthOf(
+              member, EtcdMetric.SLOW_APPLY, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
+      // Proposals lost in an election are no overload.
+      double failed =
+          elected
+              ? 0
+              : Lookback.growthOf(
+                  member,
+                  EtcdMetric.PROPOSALS_FAILED,
+                  cluster.nowNanos(),
+                  Thresholds.EVENT_WINDOW_NANOS);
+      if ((pending >= Thresholds.PENDING_PROPOSALS && pendLong(member, pending, cluster))
+          || failed > Thresholds.MANY_EVENTS) {
+        suspicions.add(
+            Suspicion.of(
+                    member,
+                    Cause.OVERLOAD,
+                    failed > Thresholds.MANY_EVENTS && cluster.leads(member)
+                        ? Severity.WARNING
+                        : Severity.INFO)
+                .text(
+                    "%s proposals are pending, %s failed and %s requests were slow in the last 20 s"
+                        .formatted(
+                            Math.round(pending), Math.round(failed), Math.round(slowRequests)))
+                .evidence("proposals_pending", pending, EtcdMetric.PROPOSALS_PENDING)
+                .evidence("proposals_failed", failed, EtcdMetric.PROPOSALS_FAILED)
+                .evidence("slow_requests", slowRequests, EtcdMetric.SLOW_APPLY)
+                .after(Thresholds.LASTING_NANOS));
+      }
+      failedRequests(member, cluster, elected, suspicions);
+      double descriptors =
+          metrics.value(EtcdMetric.DESCRIPTORS) / metrics.value(EtcdMetric.DESCRIPTOR_LIMIT);
+      if (descriptors >= DESCRIPTORS_FULL) {
+        suspicions.add(
+            Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
+                .text(
+                    FigureText.percent(descriptors)
+                        + " of its file descriptors are used; if none is left, it cannot open a"
+                        + " segment")
+                .evidence("descriptors_used_ratio", descriptors, EtcdMetric.DESCRIPTORS)
+                .advice("raise the limit (LimitNOFILE) and check for clients that leak connections")
+                .after(Thresholds.LASTING_NANOS));
+      }
+    }
+    return suspicions;
+  }
+
+  /**
+   * Whether so many proposals need long to be committed at the present rate (Little's law). A
+   * cluster with tens of thousands of writes a second always has hundreds on their way. Without the
+   * rate, their number counts.
+   */
+  private static boolean pendLong(MemberWindow member, double pending, ClusterWindow cluster) {
+    List<ReadResult<MetricsReading>> readings =
+        Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)
+            .stream()
+            .filter(ReadResult::ok)
+            .toList();
+    double committed =
+        Lookback.growthOf(
+            member,
+            EtcdMetric.PROPOSALS_COMMITTED,
+            cluster.nowNanos(),
+            Thresholds.EVENT_WINDOW_NANOS);
+    double seconds =
+        readings.isEmpty()
+            ? 0
+            : (readings.getLast().endNanos() - readings.getFirst().endNanos()) / 1e9;
+    return pending * seconds >= Thresholds.PENDING_SECONDS * committed;
+  }
+
+  /**
+   * Whether it was a learner in the window. A learner refuses most requests ("rpc not supported for
+   * learner"), and etcd counts them as Unavailable. That is no overload.
+   */
+  private static boolean learnerLately(MemberWindow member, ClusterWindow cluster) {
+    return member.learner()
+        || Lookback.answers(member.status(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)
+            .stream()
+            .anyMatch(StatusReading::learner);
+  }
+
+  /**
+   * The probe's own requests that the member counts as failed in the window. They are no evidence.
+   * Refusals (rights, space) have other codes.
+   */
+  private static long ourFailures(MemberWindow member, ClusterWindow cluster) {
+    List<ReadResult<MetricsReading>> readings =
+        Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)
+            .stream()
+            .filter(ReadResult::ok)
+            .toList();
+    long from = readings.getFirst().endNanos();
+    long to = readings.getLast().endNanos();
+    return Stream.of(
+            member.canary().puts(), member.canary().linearizable(), member.canary().serializable())
+        .flatMap(List::stream)
+        .filter(result -> result.endNanos() - from >= 0 && result.endNanos() - to <= 0)
+        .filter(result -> result.error() != null && OURS.contains(result.error().kind()))
+        .count();
+  }
+
+  /**
+   * Requests that failed with an error of the server. The probe's own failures are left out, and
+   * streams are not among the requests ({@link EtcdMetric#HANDLED}). etcd's alert (mixin,
+   * etcdHighNumberOfFailedGRPCRequests) needs 5 % in five minutes. This window is shorter, so there
+   * is a minimum number too.
+   */
+  private static void failedRequests(
+      MemberWindow member, ClusterWindow cluster, boolean elected, List<Suspicion> suspicions) {
+    List<MetricsReading> readings =
+        Lookback.answers(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
+    if (elected
+        || learnerLately(member, cluster)
+        || readings.size() < 2
+        || !readings.getLast().sameProcess(readings.getFirst())) {
+      return;
+    }
+    Map<String, Double> growth =
+        readings.getLast().growthByLabel(EtcdMetric.HANDLED, readings.getFirst());
+    double all = growth.values().stream().mapToDouble(Double::doubleValue).sum();
+    double counted = ServerErrors.count(growth);
+    double ours = Math.min(counted, ourFailures(member, cluster));
+    double failed = counted - ours;
+    all -= ours;
+    if (failed < Thresholds.FAILED_REQUESTS || failed < FAILED * all) {
+      return;
+    }
+    suspicions.add(
+        Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
+            .text(
+                "%s of the requests that it finished in the last 20 s failed (%s of %s)"
+                    .formatted(
+                        FigureText.percent(failed / all), Math.round(failed), Math.round(all)))
+            .evidence("requests_failed", failed, EtcdMetric.HANDLED)
+            .evidence("requests", all, EtcdMetric.HANDLED)
+            .advice(
+                ("see the members' other findings; if there are none, check the clients' requests"
+                        + " (its log and grpc_code of %s)")
+                    .formatted(EtcdMetric.HANDLED))
+            .after(Thresholds.SUSTAINED_NANOS));
+  }
+}

@@ -1,0 +1,144 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Pause;
+import io.etcdprobe.core.watch.fact.StallSeverity;
+import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays of a raft loop other than by the disk: pauses of the process ({@link Pause}), and late
+ * heartbeats of the leader without a slow fdatasync. Both are measured on the scale of the disk's
+ * stalls ({@link StallSeverity}).
+ *
+ * <p>The leader counts each heartbeat that it sends more than 2H after the last one, once for each
+ * peer (server/etcdserver/raft.go, TimeoutDetector). The count for each peer is the number of
+ * stalls beyond 2H. If no fdatasync in that time took as long as H, the disk's sync did not hold up
+ * the loop. A missing processor, a write(2) or a blocking log line did.
+ */
+public final class PauseRule implements MemberRule {
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    if (facts.of(member).unresponsive() || facts.of(member).cutPending()) {
+      return null;
+    }
+    StallSeverity scale = StallSeverity.of(member, cluster);
+    // Requests that a process left unanswered at its end look like a pause.
+    List<Pause> pauses =
+        facts.of(member).exited() ? List.of() : facts.of(member).recentPauses(cluster.nowNanos());
+    int late = lateHeartbeats(member, facts);
+    if (pauses.isEmpty() && late == 0) {
+      return null;
+    }
+    boolean leads = cluster.leads(member);
+    boolean led = leads;
+    Pause longest = null;
+    for (Pause pause : pauses) {
+      led |= pause.led() && scale.risky(pause.aboutNanos() / 1e9);
+      longest = longest == null || pause.aboutNanos() > longest.aboutNanos() ? pause : longest;
+    }
+    double seconds = longest == null ? scale.lateSeconds() : longest.aboutNanos() / 1e9;
+    StallSeverity.Stalls stalls =
+        new StallSeverity.Stalls(seconds, Math.max(pauses.size(), late), led);
+    if (!scale.reportable(stalls)) {
+      return null;
+    }
+    // Over gRPC alone, a member whose store waits for the disk looks like a paused process.
+    boolean doubtful = longest != null && !member.live() && !member.diskSeen();
+    Severity severity = scale.severity(stalls);
+    if (doubtful && severity == Severity.CRITICAL) {
+      severity = Severity.WARNING;
+    }
+    if (severity != Severity.CRITICAL && facts.of(member).lateness().always()) {
+      // It lacks a processor all the time, which is a more exact finding.
+      return null;
+    }
+    Suspicion suspicion = Suspicion.of(member, Cause.CPU_STARVED, severity).asUnrelatedToDisk();
+    if (longest != null) {
+      suspicion =
+          suspicion
+              .evidence("pause_seconds", seconds, "/debug/vars")
+              .evidence("pause_at_least_seconds", longest.atLeastNanos() / 1e9, "/debug/vars")
+              .evidence("pause_at_most_seconds", longest.atMostNanos() / 1e9, "/debug/vars");
+    }
+    return suspicion
+        .evidence("pauses", pauses.size(), "/debug/vars")
+        .evidence("late_heartbeats", late, EtcdMetric.HEARTBEAT_SEND_FAILURES)
+        .evidence(
+            "longest_fsync_seconds", facts.of(member).longestFsyncSeconds(), EtcdMetric.WAL_FSYNC)
+        .evidence("leadership_at_risk_seconds", scale.riskSeconds(), "(E-1)H")
+        .text(
+            (longest == null ? heartbeats(late, member, facts) : paused(longest, pauses, late))
+                + (leads ? ", on the leader: " : led ? ", while it led: " : ", on a follower: ")
+                + scale.meaning(stalls)
+                + (doubtful ? "; its disk is not seen, and it may have waited for that" : "")
+                + TimingText.assumed(member, cluster));
+  }
+
+  private static String paused(Pause longest, List<Pause> pauses, int late) {
+    long atLeast = longest.atLeastNanos();
+    String least = FigureText.nanos(atLeast);
+    String most = FigureText.nanos(longest.atMostNanos());
+    String length =
+        longest.atMostNanos() >= 2 * atLeast
+            ? "at least " + least
+            : least.equals(most) ? least : least + " to " + most;
+    String more = pauses.size() > 1 ? ", and " + (pauses.size() - 1) + " more beyond 2H" : "";
+    String heartbeats =
+        late > pauses.size() ? ", and heartbeats were late " + late + " times in 20 s" : "";
+    return "the process was paused for " + length + " and answered nothing" + more + heartbeats;
+  }
+
+  private static String heartbeats(int late, MemberWindow member, Facts facts) {
+    double longest = facts.of(member).longestFsyncSeconds();
+    return ("it sent heartbeats late %s in 20 s, though no fdatasync of its WAL took longer than %s"
+            + " (the loop waits for a processor, a write or its log, not for the disk's sync)")
+        .formatted(late == 1 ? "once" : late + " times", FigureText.seconds(longest));
+  }
+
+  /** The number of a leader's stalls of 2H or more that its disk does not explain. */
+  private static int lateHeartbeats(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    if (cluster.voters() < 2
+        || !cluster.leads(member)
+        || cluster.electedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS)) {
+      return 0;
+    }
+    double failures =
+        Lookback.growthOf(
+            member,
+            EtcdMetric.HEARTBEAT_SEND_FAILURES,
+            cluster.nowNanos(),
+            Thresholds.EVENT_WINDOW_NANOS);
+    int peers = Math.max(cluster.voters(), cluster.members().size()) - 1;
+    int late = (int) (failures / peers);
+    return late < 1 || ofDisk(member, facts) ? 0 : late;
+  }
+
+  private static boolean ofDisk(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    double heartbeat = cluster.timing(member).heartbeatNanos() / 1e9;
+    double longest = facts.of(member).longestFsyncSeconds();
+    Buckets syncs =
+        Lookback.growth(
+            member, EtcdMetric.WAL_FSYNC, cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
+    boolean unknown = longest <= 0 && !facts.of(member).unsafe();
+    return unknown
+        || longest >= StallSeverity.NEARLY * heartbeat
+        || (syncs != null && syncs.mean() >= Thresholds.SLOW_FSYNC_MEAN_SECONDS);
+  }
+}

@@ -1,0 +1,70 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Versions with known defects that endanger the cluster. Before 3.4.31 and 3.5.13, a leader that
+ * was stuck in its disk went on revoking leases after another leader had been elected (etcd issue
+ * 15247). Before 3.5.26, an upgrade to 3.6 can turn voters into learners (issue 19557) or bring
+ * back members that were removed (issue 20967): etcd's guide "Upgrade etcd from v3.5 to v3.6"
+ * requires 3.5.26 first.
+ */
+public final class VersionRule implements MemberRule {
+
+  private static final Pattern VERSION = Pattern.compile("3\\.([45])\\.(\\d{1,4})([^.\\d].*)?");
+  private static final int FIXED_IN_34 = 31;
+  private static final int FIXED_IN_35 = 13;
+  private static final int READY_FOR_36 = 26;
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    StatusReading status = Lookback.last(member.status());
+    if (status == null
+        || !(revokesLeases(status.version()) || breaksUpgradeTo36(status.version()))) {
+      return null;
+    }
+    String version = "etcd " + status.version();
+    double risk = facts.window().timing(member).leadershipAtRiskNanos() / 1e9;
+    boolean stalls = facts.of(member).longestFsyncSeconds() >= risk;
+    // The stall itself is the finding; this one explains why it is worse.
+    return Suspicion.of(member, Cause.VERSION_DEFECT, Severity.INFO)
+        .text(
+            revokesLeases(status.version())
+                ? version
+                    + " revokes leases after it lost the leadership in a disk stall"
+                    + (stalls ? ", and it has such stalls" : "")
+                : "an upgrade from " + version + " to 3.6 can bring removed members back or fail")
+        .advice(
+            breaksUpgradeTo36(status.version())
+                ? "update all members to 3.5.26 or later, and only then to 3.6"
+                : "update to 3.4.31 or later");
+  }
+
+  /** Whether a version has the defect. */
+  static boolean revokesLeases(String version) {
+    Matcher matcher = VERSION.matcher(version);
+    if (!matcher.matches()) {
+      return false;
+    }
+    int patch = Integer.parseInt(matcher.group(2));
+    return patch < (matcher.group(1).equals("4") ? FIXED_IN_34 : FIXED_IN_35);
+  }
+
+  /** Whether an upgrade from this version to 3.6 can corrupt the list of members. */
+  static boolean breaksUpgradeTo36(String version) {
+    Matcher matcher = VERSION.matcher(version);
+    return matcher.matches()
+        && matcher.group(1).equals("5")
+        && Integer.parseInt(matcher.group(2)) < READY_FOR_36;
+  }
+}

@@ -1,0 +1,217 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Members that are down, cut off or unreachable for the probe, and a cluster without a leader.
+ *
+ * <p>A member that its peers reach is not down, even if the probe does not reach it ({@link
+ * PeerReachability}). A closed connection counts against a member only if it has answered before;
+ * otherwise the probe may have a wrong port, scheme or certificate.
+ *
+ * <p>A member that answers but has no leader, while others follow one, is cut off from them. If no
+ * member that answers has a leader, the cluster has none. A cluster with fewer members than its
+ * quorum has none either.
+ */
+public final class AvailabilityRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    Quorum quorum = facts.quorum();
+    boolean answered = false;
+    boolean network = false;
+    boolean led = false;
+    for (MemberWindow member : cluster.members()) {
+      RaftReading raft = Lookback.fresh(member.raft(), cluster.nowNanos());
+      answered |= raft != null;
+      network |= raft != null && member.local().host().isEmpty(); // The local member needs none.
+      led |= raft != null && raft.hasLeader();
+    }
+    for (MemberWindow member : cluster.members()) {
+      ReadError error = facts.of(member).unreachable();
+      if (error != null && error.kind() == ReadError.Kind.NO_ROUTE && !network) {
+        continue; // The probe's own network is down.
+      }
+      if (error != null && outOfReach(member, cluster)) {
+        suspicions.add(notReachable(member, cluster, error));
+      } else if (error != null && neverResolved(member, cluster, error)) {
+        suspicions.add(refusesUs(member, cluster));
+      } else if (error != null) {
+        suspicions.add(downSuspicion(member, cluster, error, quorum, answered));
+      } else if (facts.of(member).misconfigured()) {
+        suspicions.add(refusesUs(member, cluster));
+      } else if (facts.of(member).cutOff()) {
+        suspicions.add(cutOff(member, cluster, quorum));
+      }
+    }
+    for (MemberInfo member : cluster.membership().unwatched()) {
+      if (PeerReachability.of(member, cluster) == PeerReachability.UNREACHED) {
+        suspicions.add(unreachedByAll(member, quorum));
+      }
+    }
+    if (answered && !led && noneLed(facts)) {
+      suspicions.add(noLeader(quorum));
+    }
+    return suspicions;
+  }
+
+  /** Whether a member is unreachable only for the probe. */
+  private static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
+    return PeerReachability.quorumWorksWithout(member, cluster)
+        && switch (PeerReachability.of(member, cluster)) {
+          case REACHED -> true;
+          case UNREACHED -> false;
+          case UNKNOWN -> !member.everAnswered();
+        };
+  }
+
+  /**
+   * Whether a member has only a name that never resolved here. A name that did resolve may be gone
+   * with its member (headless services of Kubernetes).
+   */
+  private static boolean neverResolved(
+      MemberWindow member, ClusterWindow cluster, ReadError error) {
+    return error.kind() == ReadError.Kind.UNRESOLVABLE
+        && !member.everAnswered()
+        && PeerReachability.of(member, cluster) != PeerReachability.UNREACHED;
+  }
+
+  private static boolean noneLed(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    for (MemberWindow member : cluster.members()) {
+      if (Lookback.fresh(member.raft(), cluster.nowNanos()) != null
+          && !facts.of(member).leaderless()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * @param answered whether any member answers. If none does, the probe's own network may be why
+   */
+  private static Suspicion downSuspicion(
+      MemberWindow member,
+      ClusterWindow cluster,
+      ReadError error,
+      Quorum quorum,
+      boolean answered) {
+    double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    boolean noneToSpare = !member.learner() && quorum.margin() <= 0;
+    return Suspicion.of(
+            member, Cause.MEMBER_DOWN, noneToSpare ? Severity.CRITICAL : Severity.WARNING)
+        .text(
+            "it has not answered for %s (%s); %s"
+                .formatted(
+                    FigureText.nanos(since),
+                    error.text(),
+                    answered
+                        ? quorum.text()
+                        : "no member answers, so it may also be the network of etcd-probe"))
+        .evidence("silent_seconds", since / 1e9, "/debug/vars")
+        .evidence("members_answering", quorum.serving(), "/debug/vars");
+  }
+
+  private static Suspicion notReachable(
+      MemberWindow member, ClusterWindow cluster, ReadError error) {
+    boolean reached = PeerReachability.of(member, cluster) == PeerReachability.REACHED;
+    double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    return Suspicion.of(member, Cause.NOT_REACHABLE, reached ? Severity.INFO : Severity.WARNING)
+        .text(
+            "the probe has not reached it for "
+                + FigureText.nanos(since)
+                + " ("
+                + error.text()
+                + "); requests through others are answered, and "
+                + (reached
+                    ? "the other members reach it; the state of its disk and processor is unknown"
+                    : "whether the other members reach it is unknown: it may be down"))
+        .evidence("unreached_seconds", since / 1e9, "/debug/vars")
+        .after(Thresholds.LASTING_NANOS);
+  }
+
+  private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum) {
+    return Suspicion.of(member.displayName(), Cause.MEMBER_DOWN, Severity.WARNING)
+        .text(
+            "it is not watched, and the watched members do not reach it either: it is down or cut"
+                + " off; "
+                + quorum.text())
+        .evidence("members_answering", quorum.serving(), EtcdMetric.ACTIVE_PEERS)
+        .advice("check its log and its host; give an endpoint that reaches it")
+        .after(Thresholds.SUSTAINED_NANOS);
+  }
+
+  private static Suspicion refusesUs(MemberWindow member, ClusterWindow cluster) {
+    double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    ReadError error = member.status().isEmpty() ? null : member.status().getLast().error();
+    return Suspicion.of(member, Cause.NOT_REACHABLE, Severity.INFO)
+        .text(
+            "the probe gets no useful answer ("
+                + (error == null ? "" : error.text())
+                + "): nothing is known about it")
+        .evidence("unreached_seconds", since / 1e9, "Maintenance.Status")
+        .advice("correct what the probe was given: address, port, certificates, user")
+        .after(Thresholds.LASTING_NANOS);
+  }
+
+  private static Suspicion cutOff(MemberWindow member, ClusterWindow cluster, Quorum quorum) {
+    String leader = cluster.leader().map(MemberWindow::name).orElse("another");
+    return Suspicion.of(
+            member,
+            Cause.NETWORK_PARTITION,
+            !member.learner() && quorum.margin() <= 0 ? Severity.CRITICAL : Severity.WARNING)
+        .text(
+            "it answers but has no leader, while the others follow "
+                + leader
+                + ": its peers do not reach it")
+        .evidence("has_leader", 0, "/debug/vars")
+        .after(freshlyStarted(cluster) ? Thresholds.SUSTAINED_NANOS : 0);
+  }
+
+  /**
+   * Whether a member has just started: it then has no leader for a moment. A member that had to
+   * wait for a quorum gets the leader a moment after the others.
+   */
+  private static boolean freshlyStarted(ClusterWindow cluster) {
+    return cluster.members().stream()
+        .flatMap(
+            member ->
+                Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.STARTING_NANOS)
+                    .stream())
+        .anyMatch(outcome -> !outcome.ok());
+  }
+
+  private static Suspicion noLeader(Quorum quorum) {
+    return Suspicion.of(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL)
+        .text(
+            "no member that answers has a leader; "
+                + quorum.text()
+                + ": nothing can be written through them")
+        .evidence("members_answering", quorum.serving(), "/debug/vars")
+        .evidence("quorum", quorum.needed(), "Cluster.MemberList")
+        .advice(
+            quorum.margin() < 0
+                ? "bring back the members that are down; one is enough if it restores the quorum"
+                : "check the members' disks and the network between them");
+  }
+}

@@ -1,0 +1,68 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LaggingMembers;
+import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership.NeverStarted;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Members that were added but never started. Such a voter counts for the quorum but casts no vote.
+ * A cluster of three with a fourth that was never started stops when one of the three is lost.
+ *
+ * <p>A member is usually started a moment after it is added. So it must be listed without a name in
+ * two answers that are some seconds apart. A member with a connection to another one has been
+ * started, see {@link ServingRule}.
+ */
+public final class MembershipRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    for (NeverStarted member : cluster.membership().neverStarted()) {
+      boolean runs = LaggingMembers.connected(member.member().id(), cluster);
+      if (member.seenNanos() >= Thresholds.SETTLING_NANOS && !runs) {
+        suspicions.add(suspicion(member, facts));
+      }
+    }
+    return suspicions;
+  }
+
+  private static Suspicion suspicion(NeverStarted listed, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    MemberInfo member = listed.member();
+    Quorum quorum = facts.quorum();
+    return Suspicion.of(
+            member.displayName(),
+            Cause.NOT_STARTED,
+            member.learner() ? Severity.INFO : Severity.WARNING)
+        .text(
+            "member %s (peers at %s) was added and has never been started; %s"
+                .formatted(
+                    member.id(),
+                    String.join(", ", member.peerUrls()),
+                    member.learner()
+                        ? "as a learner it does not vote"
+                        : quorum.text()
+                            + ": "
+                            + (quorum.margin() > 0
+                                ? "it counts as a voter, but casts no vote"
+                                : "no member is left to spare")))
+        .evidence("members_answering", quorum.serving(), "/debug/vars")
+        .evidence("quorum", cluster.quorum(), "Cluster.MemberList")
+        .evidence("voters", cluster.voters(), "Cluster.MemberList")
+        .advice(
+            "start it with --initial-cluster-state existing, as member add printed it, or take it"
+                + " out: etcdctl member remove "
+                + member.id());
+  }
+}

@@ -1,0 +1,274 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.ApplyHang;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The raft state: a leader with a stalled loop, members that apply nothing, followers that lag, and
+ * frequent leader changes.
+ *
+ * <p>A loop that is stuck in its disk freezes the metrics' gauges, but {@code raft.status} of
+ * {@code /debug/vars} stays live. Requests are evidence only if they were accepted and not
+ * answered. Four leader changes in a quarter of an hour are etcd's own alert (mixin,
+ * etcdHighNumberOfLeaderChanges). A rolling restart makes one for each member at most, which is
+ * more in a cluster of five or seven.
+ */
+public final class RaftRule implements Rule {
+
+  /** The window and the count of etcdHighNumberOfLeaderChanges in the etcd mixin. */
+  private static final long FLAPPING_NANOS = 15 * 60 * Lookback.SECOND;
+
+  private static final int FLAPPING = 4;
+
+  /** A follower this far behind gets a snapshot instead of entries (SnapshotCatchUpEntries). */
+  private static final long FAR_BEHIND = 5000;
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    cluster.leader().ifPresent(leader -> suspectLeader(leader, facts, suspicions));
+    for (MemberWindow member : cluster.members()) {
+      long waiting = ApplyHang.nanos(facts.of(member), cluster);
+      if (waiting >= Thresholds.LASTING_NANOS) {
+        suspicions.add(appliesNothing(member, waiting, cluster));
+      } else if (!member.diskSeen() && hangsAlone(member, cluster)) {
+        suspicions.add(answersNoReads(member, cluster));
+      }
+    }
+    long changes =
+        cluster.leaderChangesNanos().stream()
+            .filter(change -> cluster.nowNanos() - change <= FLAPPING_NANOS)
+            .count();
+    if (changes >= Math.max(FLAPPING, startedLately(cluster) + 1)) {
+      suspicions.add(
+          Suspicion.of(Finding.CLUSTER, Cause.LEADER_FLAPPING, Severity.WARNING)
+              .text("the leader changed " + changes + " times in the last 15 min")
+              .evidence("leader_changes", changes, "raft term")
+              .advice(
+                  "see the members' findings; if there are none, check "
+                      + (cluster.disksUnseen().isEmpty()
+                          ? ""
+                          : "their disks, which are not seen, and ")
+                      + "the network between them"));
+    }
+    return suspicions;
+  }
+
+  private static Suspicion appliesNothing(MemberWindow member, long nanos, ClusterWindow cluster) {
+    boolean leads = cluster.leads(member);
+    boolean critical = leads && nanos >= Thresholds.SUSTAINED_NANOS;
+    return Suspicion.of(member, Cause.RAFT_STUCK, critical ? Severity.CRITICAL : Severity.WARNING)
+        .asMeasured()
+        .text(
+            "it has applied nothing for "
+                + FigureText.nanos(nanos)
+                + ", though entries are committed: "
+                + (leads ? "all writes wait" : "requests through it wait")
+                + " for a commit of its database that hangs, or for one very large request")
+        .evidence("seconds_without_apply", nanos / 1e9, EtcdMetric.PROPOSALS_APPLIED)
+        .advice(
+            "check the disk of its database, which may not be that of its WAL (--wal-dir), and"
+                + " look for requests that delete or write very many keys at once");
+  }
+
+  /** Whether reads through a follower hang, while others are answered and it shows its state. */
+  private static boolean hangsAlone(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    RaftReading raft = Lookback.fresh(member.raft(), now);
+    long hanging = Lookback.unanswered(member.canary().linearizable(), now);
+    return raft != null
+        && raft.hasLeader()
+        && !raft.leads()
+        && !member.learner()
+        && hanging >= Thresholds.SUSTAINED_NANOS
+        && cluster.members().stream()
+            .filter(other -> !other.is(member) && !other.canary().linearizable().isEmpty())
+            .anyMatch(
+                other ->
+                    Lookback.decided(other.canary().linearizable(), now)
+                        && other.canary().linearizable().getLast().startNanos() - (now - hanging)
+                            > 0);
+  }
+
+  private static Suspicion answersNoReads(MemberWindow member, ClusterWindow cluster) {
+    double seconds = Lookback.unanswered(member.canary().linearizable(), cluster.nowNanos()) / 1e9;
+    return Suspicion.of(member, Cause.SLOW_REQUESTS, Severity.WARNING)
+        .text(
+            "reads through it have got no answer for "
+                + FigureText.seconds(seconds)
+                + ", though it shows its state and other members answer; its disk is not seen, and"
+                + " may hang")
+        .evidence("unanswered_seconds", seconds, "KV.Range");
+  }
+
+  /** How many members' processes were started within the time of the changes. */
+  private static int startedLately(ClusterWindow cluster) {
+    int started = 0;
+    for (MemberWindow member : cluster.members()) {
+      MetricsReading page = Lookback.last(member.metrics());
+      Long time = page == null ? null : page.serverSeconds();
+      if (page != null && time != null) {
+        double runs = (time - page.value(EtcdMetric.PROCESS_START)) * Lookback.SECOND;
+        started += runs <= FLAPPING_NANOS ? 1 : 0;
+      }
+    }
+    return started;
+  }
+
+  private static void suspectLeader(MemberWindow leader, Facts facts, List<Suspicion> suspicions) {
+    ClusterWindow cluster = facts.window();
+    RaftReading raft = Lookback.fresh(leader.raft(), cluster.nowNanos());
+    if (raft == null) {
+      return;
+    }
+    long stuck = stuck(leader, cluster);
+    if (stuck >= Thresholds.LASTING_NANOS && !lacksQuorum(facts)) {
+      suspicions.add(
+          Suspicion.of(leader, Cause.RAFT_STUCK, Severity.CRITICAL)
+              .text(
+                  "it leads, requests that need its loop time out and its WAL has not been synced"
+                      + " for "
+                      + FigureText.nanos(stuck)
+                      + ": its raft loop is stalled, most likely in the disk")
+              .evidence("seconds_without_fsync", stuck / 1e9, EtcdMetric.WAL_FSYNC)
+              .advice(
+                  "check the volume"
+                      + (cluster.otherVoters(leader) == ClusterWindow.OtherVoters.NONE
+                          ? ""
+                          : "; moving the leadership away may work (etcdctl move-leader)")));
+    }
+    for (MemberWindow member : cluster.members()) {
+      Long match = raft.match().get(member.id());
+      long behind = match == null ? 0 : raft.commit() - match;
+      if (!member.is(leader) && behind >= Thresholds.LAGGING_ENTRIES && lastingly(leader, member)) {
+        suspicions.add(
+            Suspicion.of(
+                    member,
+                    Cause.FOLLOWER_LAGGING,
+                    behind >= FAR_BEHIND ? Severity.WARNING : Severity.INFO)
+                .text("it is " + behind + " entries behind the leader")
+                .evidence("entries_behind", behind, "/debug/vars raft.status")
+                .after(Thresholds.LASTING_NANOS));
+      }
+    }
+  }
+
+  /**
+   * Whether so many members are gone that the others decide nothing. Then requests hang on a leader
+   * whose loop and disk are well, until it steps down after an election timeout.
+   */
+  private static boolean lacksQuorum(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    long gone =
+        cluster.members().stream()
+            .filter(member -> !member.learner())
+            .filter(member -> facts.of(member).unreachable() != null)
+            .filter(member -> PeerReachability.of(member, cluster) != PeerReachability.REACHED)
+            .count();
+    return cluster.membership().known() && cluster.voters() - gone < cluster.quorum();
+  }
+
+  /**
+   * Whether it lacks many entries in three answers, and some that were committed a second ago. At
+   * thousands of writes a second, a distant follower always lacks those that are on their way.
+   */
+  private static boolean lastingly(MemberWindow leader, MemberWindow member) {
+    ReadResult<RaftReading> latest = leader.raft().getLast();
+    Long written = null;
+    boolean lacks = false;
+    int behind = 0;
+    for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
+      RaftReading raft = outcome.answer();
+      Long match = raft == null ? null : raft.match().get(member.id());
+      if (raft == null || match == null || raft.commit() - match < Thresholds.LAGGING_ENTRIES) {
+        return false;
+      }
+      written = written == null ? match : written;
+      behind++;
+      boolean earlier = latest.endNanos() - outcome.endNanos() >= Lookback.SECOND;
+      lacks |= earlier && raft.commit() > written;
+      if (behind >= 3 && earlier) {
+        return lacks;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The time without a sync of the leader's WAL while its writes hang; 0 if they do not hang. Time
+   * before it led does not count.
+   */
+  private static long stuck(MemberWindow leader, ClusterWindow cluster) {
+    // Reads need the loop like writes, so hanging reads are enough if nothing is written.
+    long hanging =
+        Math.max(
+            Lookback.unanswered(leader.canary().puts(), cluster.nowNanos()),
+            Lookback.unanswered(leader.canary().linearizable(), cluster.nowNanos()));
+    for (long change : cluster.leaderChangesNanos()) {
+      hanging = Math.min(hanging, cluster.nowNanos() - change);
+    }
+    if (hanging < Thresholds.LASTING_NANOS && !frozen(leader, cluster)) {
+      return 0;
+    }
+    long since = 0;
+    long until = 0;
+    double count = -1;
+    for (ReadResult<MetricsReading> outcome : leader.metrics().reversed()) {
+      MetricsReading reading = outcome.answer();
+      if (reading == null) {
+        continue;
+      }
+      if (count >= 0 && count(reading) != count) {
+        break;
+      }
+      until = count < 0 ? outcome.endNanos() : until;
+      count = count(reading);
+      since = outcome.endNanos();
+    }
+    return count > 0 ? until - since : 0;
+  }
+
+  /**
+   * Whether the member has led for a while according to its raft state, but not to the gauge that
+   * the loop sets: then the loop is stalled.
+   */
+  private static boolean frozen(MemberWindow leader, ClusterWindow cluster) {
+    long since = cluster.nowNanos();
+    for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
+      RaftReading raft = outcome.answer();
+      if (raft == null || !raft.leads()) {
+        break;
+      }
+      since = outcome.startNanos();
+    }
+    List<MetricsReading> readings =
+        Lookback.answers(
+            leader.metrics(), cluster.nowNanos(), Thresholds.LASTING_NANOS + Lookback.SECOND);
+    return cluster.nowNanos() - since >= Thresholds.LASTING_NANOS + Lookback.SECOND
+        && readings.size() >= 2
+        && readings.stream().allMatch(reading -> reading.value(EtcdMetric.IS_LEADER) == 0);
+  }
+
+  private static double count(MetricsReading reading) {
+    var fsyncs = reading.histogram(EtcdMetric.WAL_FSYNC);
+    return fsyncs == null ? 0 : fsyncs.count();
+  }
+}

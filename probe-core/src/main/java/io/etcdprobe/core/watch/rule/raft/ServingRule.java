@@ -1,0 +1,96 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LaggingMembers;
+import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members that run but do not serve yet, and the remaining quorum. A member that was replaced or
+ * down for long first receives the leader's whole database, or only the missing entries if the
+ * leader still has them. That takes minutes if its disk or network is slow, and it confirms no
+ * writes until then. A member that was started again reads its own data first. In both cases its
+ * client port is open, but does not answer (embed/etcd.go: the listeners are opened first, and
+ * served when the member is published).
+ *
+ * <p>It is a warning if the cluster can lose no other member meanwhile.
+ */
+public final class ServingRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    List<Suspicion> suspicions = new ArrayList<>();
+    for (MemberWindow member : cluster.members()) {
+      String why = getsDatabase(member.id(), cluster);
+      if (why == null && facts.of(member).unresponsive() && facts.of(member).starting()) {
+        why =
+            LaggingMembers.writes(member, cluster)
+                ? "it writes what the leader sends, but has answered nothing for "
+                    + FigureText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()))
+                : "its port is open, but it has not answered since it was started";
+      }
+      if (why != null) {
+        suspicions.add(suspicion(member.name(), member.learner(), why, facts));
+      }
+    }
+    for (MemberInfo member : unwatched(cluster)) {
+      String why = getsDatabase(member.id(), cluster);
+      if (why == null && member.neverStarted() && LaggingMembers.connected(member.id(), cluster)) {
+        why = "it runs, but the cluster does not list its name and its client URLs yet";
+      }
+      if (why != null) {
+        suspicions.add(suspicion(member.displayName(), member.learner(), why, facts));
+      }
+    }
+    return suspicions;
+  }
+
+  private static List<MemberInfo> unwatched(ClusterWindow cluster) {
+    return Stream.concat(
+            cluster.membership().unwatched().stream(),
+            cluster.membership().neverStarted().stream().map(listed -> listed.member()))
+        .toList();
+  }
+
+  private static @Nullable String getsDatabase(String id, ClusterWindow cluster) {
+    MemberWindow sender = LaggingMembers.sender(id, cluster).orElse(null);
+    if (sender == null) {
+      return null;
+    }
+    MetricsReading metrics = Lookback.last(sender.metrics());
+    double bytes = metrics == null ? 0 : metrics.value(EtcdMetric.DB_SIZE);
+    return sender.name()
+        + " sends it the whole database"
+        + (bytes > 0 ? " (" + FigureText.bytes(bytes) + ")" : "");
+  }
+
+  private static Suspicion suspicion(String member, boolean learner, String why, Facts facts) {
+    Quorum quorum = facts.quorum();
+    boolean spare = learner || quorum.margin() > 0;
+    return Suspicion.of(member, Cause.NOT_SERVING, spare ? Severity.INFO : Severity.WARNING)
+        .text(
+            why
+                + "; "
+                + (learner ? "as a learner it does not vote" : quorum.text())
+                + (spare ? "" : ": no member is left to spare"))
+        .evidence("members_answering", quorum.serving(), "/debug/vars")
+        .evidence("quorum", quorum.needed(), "Cluster.MemberList")
+        .after(Thresholds.LASTING_NANOS);
+  }
+}

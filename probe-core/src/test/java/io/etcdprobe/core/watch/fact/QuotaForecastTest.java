@@ -1,0 +1,153 @@
+package io.etcdprobe.core.watch.fact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.window.DatabaseSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuotaForecastTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final double MB = 1e6;
+  private static final double GB = 1e9;
+
+  /** Says how much is in use at a second. */
+  private interface Course {
+    double at(int second);
+  }
+
+  /** The forecasts from each two seconds of a time, as a watch of all that time has them. */
+  private static List<Optional<QuotaForecast>> forecasts(double quota, int seconds, Course course) {
+    List<DatabaseSize> sizes = new ArrayList<>();
+    List<Optional<QuotaForecast>> forecasts = new ArrayList<>();
+    for (int second = 0; second <= seconds; second += 2) {
+      long now = second * SECOND;
+      sizes.add(new DatabaseSize(now, course.at(second)));
+      sizes.removeIf(size -> now - size.nanos() > QuotaForecast.KEPT_NANOS);
+      forecasts.add(QuotaForecast.of(sizes, quota));
+    }
+    return forecasts;
+  }
+
+  /** The second of the first forecast of less than four hours; -1 if there is none. */
+  private static int firstWord(double quota, int seconds, Course course) {
+    List<Optional<QuotaForecast>> forecasts = forecasts(quota, seconds, course);
+    for (int i = 0; i < forecasts.size(); i++) {
+      if (forecasts.get(i).filter(each -> each.secondsLeft() < 4 * 3600).isPresent()) {
+        return 2 * i;
+      }
+    }
+    return -1;
+  }
+
+  /** Without compaction; the quota of the first is reached after 81 s, as in a real case. */
+  @ParameterizedTest
+  @CsvSource({"200, 2.4, 8", "2000, 10, 15", "2000, 4, 30", "2000, 1, 660", "8000, 1, 660"})
+  void shouldWarnSoonOfAKeyThatFloods(double quotaMb, double mbPerSecond, int latest) {
+    int quietSeconds = 400;
+
+    int word =
+        firstWord(
+            quotaMb * MB,
+            2000,
+            second -> 5 * MB + mbPerSecond * MB * Math.max(0, second - quietSeconds));
+
+    assertThat(word - quietSeconds).isBetween(8, latest + 2);
+  }
+
+  @Test
+  void shouldKnowThePaceAndTheTimeLeft() {
+    QuotaForecast forecast =
+        forecasts(2 * GB, 720, second -> 100 * MB + 0.5 * MB * second).getLast().orElseThrow();
+
+    assertThat(forecast.bytesPerSecond()).isBetween(0.499 * MB, 0.501 * MB);
+    assertThat(forecast.secondsLeft()).isBetween(3070.0, 3090.0);
+    assertThat(forecast.overNanos()).isEqualTo(600 * SECOND);
+  }
+
+  /**
+   * The API server compacts each five minutes to the revision of the compaction before. The load
+   * begins at any moment between two of them, and never fills the quota.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20, 60, 150, 240, 280, 298})
+  void shouldBeSilentIfCompactionFreesWhatTheLoadTakes(int phase) {
+    for (double mbPerSecond : new double[] {0.2, 2.9}) {
+      int begin = 600 + phase;
+      Course course =
+          second -> {
+            int keptFrom = Math.max(begin, (second / 300 - 1) * 300);
+            return 50 * MB + mbPerSecond * MB * Math.max(0, second - keptFrom);
+          };
+
+      assertThat(firstWord(2 * GB, 4200, course)).as("%s MB/s", mbPerSecond).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void shouldBeSilentIfASteadyLoadIsHigherForAMinute() {
+    Course course =
+        second -> {
+          int keptFrom = Math.max(0, (second / 300 - 1) * 300);
+          double more = 0.4 * MB * Math.clamp(second - 1810L, 0, 60);
+          return 100 * MB + 2 * MB * (second - keptFrom) + (second < 2100 ? more : 0);
+        };
+
+    assertThat(firstWord(2 * GB, 3000, course)).isEqualTo(-1);
+  }
+
+  @Test
+  void shouldWarnIfCompactionFreesLessThanIsWritten() {
+    // Each second 0.3 MB that stay, and 0.5 MB of old revisions.
+    Course course =
+        second ->
+            50 * MB + 0.3 * MB * second + 0.5 * MB * (second - Math.max(0, second / 300 - 1) * 300);
+
+    List<Optional<QuotaForecast>> forecasts = forecasts(2 * GB, 1500, course);
+
+    QuotaForecast last = forecasts.getLast().orElseThrow();
+    assertThat(last.bytesPerSecond()).isBetween(0.29 * MB, 0.31 * MB);
+    assertThat(last.secondsLeft()).isBetween(3600.0, 6000.0);
+  }
+
+  @Test
+  void shouldTakeASnapshotOrAnImportForNoPace() {
+    assertThat(firstWord(2 * GB, 3000, second -> second < 900 ? 20 * MB : 1.5 * GB)).isEqualTo(-1);
+    // 80 MB within ten seconds.
+    assertThat(
+            firstWord(2 * GB, 3000, second -> 20 * MB + 8 * MB * Math.clamp(second - 900L, 0, 10)))
+        .isEqualTo(-1);
+  }
+
+  @Test
+  void shouldBeSilentWhileFreePagesComeAndGo() {
+    Random random = new Random(3);
+
+    assertThat(firstWord(0.2 * GB, 7200, second -> 150 * MB + MB * random.nextDouble()))
+        .isEqualTo(-1);
+  }
+
+  @Test
+  void shouldTakeAnyData() {
+    Random random = new Random(4);
+    for (int round = 0; round < 300; round++) {
+      double quota = random.nextInt(4) == 0 ? Double.POSITIVE_INFINITY : random.nextDouble() * GB;
+      for (Optional<QuotaForecast> forecast :
+          forecasts(quota, 60, second -> random.nextInt(3) * random.nextDouble() * GB)) {
+        forecast.ifPresent(
+            each -> {
+              assertThat(each.secondsLeft()).isNotNegative().isFinite();
+              assertThat(each.bytesPerSecond()).isPositive();
+            });
+      }
+    }
+    assertThat(QuotaForecast.of(List.of(), GB)).isEmpty();
+  }
+}

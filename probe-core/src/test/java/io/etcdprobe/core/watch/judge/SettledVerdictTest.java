@@ -1,0 +1,131 @@
+package io.etcdprobe.core.watch.judge;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static io.etcdprobe.core.watch.judge.Samples.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.Membership.NeverStarted;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SettledVerdictTest {
+
+  private static boolean settled(ClusterWindow cluster) {
+    return SettledVerdict.is(Facts.of(cluster), true, SECOND);
+  }
+
+  @Test
+  void shouldBeSettledOnceEachRuleHasEnoughAnswers() {
+    assertThat(settled(cluster(7, member -> {}))).isFalse();
+    assertThat(settled(cluster(8, member -> {}))).isTrue();
+  }
+
+  @Test
+  void shouldNotBeSettledWithoutMembersOrLeaderOrAfterAnElection() {
+    Samples alone = Samples.follower("m2").healthy(9);
+
+    assertThat(settled(Samples.cluster())).isFalse();
+    assertThat(settled(Samples.cluster(alone))).isFalse();
+    assertThat(
+            settled(Samples.cluster(List.of(), List.of(2 * SECOND), Samples.leader().healthy(9))))
+        .isFalse();
+  }
+
+  /** A rule waits some seconds before it reports such a member. */
+  @Test
+  void shouldNotBeSettledWhileAListedMemberIsNotWatched() {
+    ClusterWindow well = cluster(9, member -> {});
+    MemberInfo added = new MemberInfo("4d", "", List.of(), List.of("http://10.0.0.4:2380"), false);
+
+    assertThat(settled(Samples.enrolled(well, members(List.of(), List.of())))).isTrue();
+    assertThat(settled(Samples.enrolled(well, members(List.of(added), List.of())))).isFalse();
+    assertThat(
+            settled(
+                Samples.enrolled(
+                    well, members(List.of(), List.of(new NeverStarted(added, SECOND))))))
+        .isFalse();
+  }
+
+  private static Membership members(List<MemberInfo> unwatched, List<NeverStarted> neverStarted) {
+    return new Membership(3, 0, true, unwatched, neverStarted);
+  }
+
+  /** What happens to a follower in one second of ten, none of which is a finding by itself. */
+  static Stream<Arguments> signs() {
+    return Stream.of(
+        sign("a slow fdatasync", member -> member.fsync(0.03).healthy(1)),
+        sign("a slow commit", member -> member.commit(0.2).healthy(1)),
+        sign("a late answer of the process", member -> member.second(60 * MS, MS, MS, MS)),
+        sign("a late write", member -> member.second(MS, 60 * MS, MS, MS)),
+        sign("a late read", member -> member.second(MS, MS, 60 * MS, MS)),
+        sign("no answer", member -> member.silent(ReadError.Kind.TIMEOUT, 1)),
+        sign("a refusal", member -> member.refusing(ReadError.Kind.FORBIDDEN, 1)),
+        sign("a question under way", member -> member.unwatched(2)),
+        sign(
+            "a failed proposal", member -> member.value(EtcdMetric.PROPOSALS_FAILED, 1).healthy(1)),
+        sign(
+            "a failed request",
+            member -> member.byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 1.0)).healthy(1)));
+  }
+
+  private static Arguments sign(String what, Consumer<Samples> happens) {
+    return Arguments.of(what, happens);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("signs")
+  void shouldNotBeSettledAfterTheFirstSignOfAFault(String what, Consumer<Samples> happens) {
+    assertThat(settled(cluster(9, happens))).isFalse();
+  }
+
+  /** All answers take as long then, so none of them is late. */
+  @Test
+  void shouldNotBeSettledWhereEachReadThatNeedsThePeersIsSlow() {
+    Samples follower = Samples.follower("m2");
+    for (int i = 0; i < 10; i++) {
+      follower.fsync(0.0008).second(MS, 60 * MS, 60 * MS, MS);
+    }
+
+    assertThat(settled(Samples.cluster(Samples.leader().healthy(10), follower))).isFalse();
+  }
+
+  @Test
+  void shouldNotBeSettledWhereTheDiskHasOftenStalledBefore() {
+    Samples member = Samples.leader().fsync(0.6).healthy(9);
+
+    assertThat(settled(Samples.cluster(member))).isFalse();
+    assertThat(settled(Samples.cluster(member.value(EtcdMetric.PROCESS_START, -700).healthy(9))))
+        .isTrue();
+  }
+
+  /** The rules do not count such an answer either. */
+  @Test
+  void shouldBeSettledWhereAnAnswerWasLateBecauseTheProberItselfStoodStill() {
+    ClusterWindow late = cluster(9, member -> member.second(60 * MS, 60 * MS, 60 * MS, MS));
+
+    assertThat(settled(late)).isFalse();
+    assertThat(settled(Samples.ownDelay(late, 40 * MS))).isTrue();
+  }
+
+  private static ClusterWindow cluster(int seconds, Consumer<Samples> happens) {
+    Samples follower =
+        Samples.follower("m2")
+            .value(EtcdMetric.PROPOSALS_FAILED, 0)
+            .byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 0.0))
+            .healthy(seconds);
+    happens.accept(follower);
+    return Samples.cluster(Samples.leader().healthy(follower.seconds()), follower);
+  }
+}

@@ -1,0 +1,77 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import static io.etcdprobe.core.watch.judge.Samples.cluster;
+import static io.etcdprobe.core.watch.judge.Samples.follower;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Alarms, whatever shows them. While NOSPACE is raised, the cluster takes no writes. */
+class QuotaRuleTest {
+
+  private static final String IN_STATUS = "memberID:10276657743932975437 alarm:NOSPACE ";
+
+  private static List<Suspicion> alarms(ClusterWindow cluster) {
+    return Samples.judge(cluster).stream().filter(each -> each.cause() == Cause.ALARM).toList();
+  }
+
+  /** The list of alarms requires root in some releases, the status does not. */
+  @Test
+  void shouldFindAnAlarmThatOnlyTheStatusOfAMemberShows() {
+    ClusterWindow cluster =
+        cluster(leader().healthy(20), follower("m2").error(IN_STATUS).healthy(20));
+
+    assertThat(alarms(cluster))
+        .extracting(Suspicion::member, Suspicion::severity)
+        .containsExactly(tuple(Finding.CLUSTER, Severity.CRITICAL));
+  }
+
+  @Test
+  void shouldBelieveAnAcceptedWriteRatherThanAnOlderStatus() {
+    ClusterWindow disarmed =
+        cluster(leader().healthy(22), follower("m2").error(IN_STATUS).healthy(20).unwatched(2));
+
+    assertThat(alarms(disarmed)).isEmpty();
+  }
+
+  @Test
+  void shouldFindAnAlarmByARefusedWrite() {
+    Samples full = leader().healthy(20).failing(ReadError.Kind.NO_SPACE);
+
+    assertThat(alarms(cluster(full, follower("m2").healthy(21))))
+        .singleElement()
+        .satisfies(
+            alarm -> {
+              assertThat(alarm.member()).isEqualTo(Finding.CLUSTER);
+              assertThat(alarm.text()).startsWith("the alarm NOSPACE is raised");
+              assertThat(alarm.evidence().getFirst().source()).isEqualTo("KV.Txn");
+            });
+  }
+
+  @Test
+  void shouldFindTheAlarmsOfMembersThatAreNotWatchedOrHaveLeft() {
+    List<Alarm> raised = List.of(new Alarm("a3", "NOSPACE"), new Alarm("a4", "CORRUPT"));
+    MemberInfo unwatched = new MemberInfo("a3", "m3", List.of(), List.of(), false);
+    ClusterWindow cluster =
+        Samples.enrolled(
+            cluster(raised, List.of(), leader().healthy(20), follower("m2").healthy(20)),
+            new Membership(3, 0, true, List.of(unwatched), List.of()));
+
+    assertThat(alarms(cluster))
+        .extracting(Suspicion::member, suspicion -> suspicion.text().split(" ")[2])
+        .containsExactly(tuple("m3", "NOSPACE"), tuple(Finding.CLUSTER, "CORRUPT"));
+  }
+}

@@ -1,0 +1,160 @@
+package io.etcdprobe.core.watch.rule.network;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static io.etcdprobe.core.watch.judge.Samples.cluster;
+import static io.etcdprobe.core.watch.judge.Samples.follower;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Networks that only look slow or lossy, and slow ones that are seen from far away. */
+class NetworkRuleTest {
+
+  /**
+   * Three sites, as far apart as etcd's guide allows with a heartbeat interval of 100 ms. A read
+   * through a follower crosses two links.
+   */
+  @ParameterizedTest
+  @CsvSource({"40, NONE", "70, INFO", "110, WARNING"})
+  void shouldNotCallAStretchedClusterSlow(long roundTrip, String severity) {
+    assertThat(judge(stretched(roundTrip, follower("m2"))))
+        .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
+        .isEqualTo(severity.equals("NONE") ? List.of() : List.of("NETWORK_SLOW " + severity));
+  }
+
+  /** The distance lasts for ever, and so would the silence about all that it explained. */
+  @Test
+  void shouldHideNoWarningBehindTheDistanceOfMembers() {
+    Samples full =
+        follower("m2").value(EtcdMetric.DESCRIPTORS, 99).value(EtcdMetric.DESCRIPTOR_LIMIT, 100);
+
+    assertThat(judge(stretched(70, full)))
+        .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
+        .containsExactlyInAnyOrder(
+            tuple("m1", Cause.NETWORK_SLOW, Severity.INFO),
+            tuple("m2", Cause.OVERLOAD, Severity.WARNING));
+  }
+
+  /** A watch of seconds does not know how it was before. */
+  @Test
+  void shouldClaimNoLongerTimeThanItHasSeen() {
+    assertThat(judge(stretched(70, follower("m2"))))
+        .singleElement()
+        .satisfies(one -> assertThat(one.text()).contains("as in all of the last 29"));
+  }
+
+  private static Samples[] stretched(long roundTrip, Samples second) {
+    Samples[] members = {leader(), second, follower("m3")};
+    for (int i = 0; i < 30; i++) {
+      members[0].fsync(0.001).second(2 * MS, (roundTrip + 3) * MS, (roundTrip + 1) * MS, MS);
+      for (Samples follower : List.of(members[1], members[2])) {
+        follower.fsync(0.001).second(2 * MS, 2 * roundTrip * MS, 2 * roundTrip * MS, MS);
+      }
+    }
+    return members;
+  }
+
+  /** As a sidecar on m2 sees it, which asks the others seldom and may not read the key. */
+  @Test
+  void shouldBlameTheLeaderForItsSlowLinksAlsoWithoutTheRightToRead() {
+    Samples[] members = {leader(), follower("m2"), follower("m3")};
+    for (int i = 0; i < 30; i++) {
+      long more = i < 15 ? 2 : 200;
+      members[0].fsync(0.001).second(2 * MS, more * MS, more * MS, MS);
+      for (Samples follower : List.of(members[1], members[2])) {
+        follower.fsync(0.001).second(2 * MS, 2 * more * MS, 2 * more * MS, MS);
+      }
+    }
+    members[0].askedEvery(5);
+    members[2].askedEvery(5);
+    List.of(members).forEach(Samples::unpermitted);
+
+    assertThat(judge(members))
+        .extracting(Suspicion::member, Suspicion::cause)
+        .containsExactly(tuple("m1", Cause.NETWORK_SLOW));
+  }
+
+  /** As from another continent: each answer takes 300 ms or more. */
+  @Test
+  void shouldFindASlowLinkHoweverFarTheProbeIs() {
+    Samples[] members = {leader(), follower("m2"), follower("m3")};
+    for (int i = 0; i < 30; i++) {
+      long more = i < 20 ? 2 : 200;
+      for (Samples member : members) {
+        long read = 300 + (member == members[1] ? more : 2);
+        member.fsync(0.001).second(300 * MS, read * MS, read * MS, 301 * MS);
+      }
+    }
+
+    assertThat(judge(members))
+        .extracting(Suspicion::member, Suspicion::cause)
+        .containsExactly(tuple("m2", Cause.NETWORK_SLOW));
+  }
+
+  /** All requests to that member take the same path from here. */
+  @Test
+  void shouldNotTakePacketsThatTheProbeLosesForThoseOfMembers() {
+    Samples lossy = follower("m3").healthy(20);
+    for (int i = 0; i < 20; i++) {
+      long raft = i % 7 == 3 ? 220 * MS : 2 * MS;
+      lossy.fsync(0.001).second(raft, 4 * MS, i % 4 == 0 ? 210 * MS : 3 * MS, MS);
+    }
+
+    assertThat(judge(leader().healthy(40), follower("m2").healthy(40), lossy))
+        .extracting(Suspicion::cause)
+        .doesNotContain(Cause.NETWORK_LOSS);
+  }
+
+  /** Over a path of 60 ms, single answers take some 50 ms longer. */
+  @Test
+  void shouldNotTakeALongPathToAMemberForAMissingProcessor() {
+    Samples far = follower("m3");
+    for (int i = 0; i < 30; i++) {
+      far.fsync(0.001).second((i % 2 == 0 ? 60 : 115) * MS, 62 * MS, 62 * MS, 61 * MS);
+    }
+
+    assertThat(judge(leader().healthy(30), follower("m2").healthy(30), far)).isEmpty();
+  }
+
+  /** The path to the leader's site stood still for a second, and the leader did not. */
+  @ParameterizedTest
+  @CsvSource({"0, false", "2, true"})
+  void shouldNotTakeAPathThatStoodStillForAPausedLeader(int lateHeartbeats, boolean paused) {
+    Samples far = leader();
+    for (int i = 0; i < 25; i++) {
+      long more = i == 22 ? 1000 : 0;
+      far.value(EtcdMetric.HEARTBEAT_SEND_FAILURES, i < 23 ? 0 : lateHeartbeats).fsync(0.001);
+      far.second((40 + more) * MS, (42 + more) * MS, (42 + more) * MS, (41 + more) * MS);
+    }
+
+    assertThat(judge(far, follower("m2").healthy(25), follower("m3").healthy(25)))
+        .extracting(Suspicion::cause)
+        .isEqualTo(paused ? List.of(Cause.CPU_STARVED) : List.of());
+  }
+
+  /** A sidecar reads the metrics of other members each 5 s. */
+  @Test
+  void shouldAwaitTheCountOfLateHeartbeatsBeforeItCallsADistantLeaderPaused() {
+    Samples far = leader();
+    for (int i = 0; i < 24; i++) {
+      far.fsync(0.001).second((i == 20 ? 1040 : 40) * MS, 42 * MS, 42 * MS, 41 * MS);
+    }
+
+    assertThat(judge(far.askedEvery(5), follower("m2").healthy(24), follower("m3").healthy(24)))
+        .isEmpty();
+  }
+
+  private static List<Suspicion> judge(Samples... members) {
+    return Samples.judge(cluster(members));
+  }
+}

@@ -1,0 +1,55 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static io.etcdprobe.core.watch.judge.Samples.cluster;
+import static io.etcdprobe.core.watch.judge.Samples.follower;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Late answers count only beside answers of another member from the same time. */
+class CpuRuleTest {
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldNotBlameAMemberForAnswersFromBeforeTheOthersAnswered(int secondsOfOthers) {
+    assertThat(
+            blamed(
+                late(),
+                follower("m2").unwatched(12 - secondsOfOthers).healthy(secondsOfOthers),
+                follower("m3").unwatched(12)))
+        .isEmpty();
+  }
+
+  @Test
+  void shouldBlameAMemberThatIsLateBesideTheOnlyOtherOneThatAnswers() {
+    assertThat(
+            blamed(
+                late(),
+                follower("m2").healthy(12),
+                follower("m3").silent(ReadError.Kind.REFUSED, 12)))
+        .containsExactly("m1");
+  }
+
+  /** A leader of whose twelve answers the last ten were late. */
+  private static Samples late() {
+    Samples member = leader().healthy(2);
+    for (int i = 0; i < 10; i++) {
+      member.second(300 * MS, 300 * MS, 300 * MS, 300 * MS);
+    }
+    return member;
+  }
+
+  private static List<String> blamed(Samples... members) {
+    return new CpuRule()
+        .suspect(Facts.of(cluster(members))).stream().map(Suspicion::member).toList();
+  }
+}

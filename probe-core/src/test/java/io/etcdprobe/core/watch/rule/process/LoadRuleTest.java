@@ -1,0 +1,45 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LoadRuleTest {
+
+  /** etcd's counter of slow applies also counts reads that were slow or failed. */
+  @Test
+  void shouldNotCallReadsThatTheMemberCountsAsSlowApplies() {
+    Samples busy =
+        Samples.leader()
+            .value(EtcdMetric.PROPOSALS_FAILED, 0)
+            .value(EtcdMetric.SLOW_APPLY, 0)
+            .healthy(10)
+            .value(EtcdMetric.PROPOSALS_PENDING, 600)
+            .value(EtcdMetric.PROPOSALS_FAILED, 7)
+            .value(EtcdMetric.SLOW_APPLY, 5)
+            .healthy(5);
+
+    assertThat(new LoadRule().suspect(Facts.of(Samples.cluster(busy))))
+        .extracting(Suspicion::text)
+        .containsExactly(
+            "600 proposals are pending, 7 failed and 5 requests were slow in the last 20 s");
+  }
+
+  /** With 20,000 writes a second, 600 are on their way for 30 ms. */
+  @ParameterizedTest
+  @CsvSource({"20000, false", "1000, true", "0, true"})
+  void shouldJudgeProposalsByHowLongTheyWait(int perSecond, boolean named) {
+    Samples busy = Samples.leader().value(EtcdMetric.PROPOSALS_PENDING, 600);
+    for (int second = 0; second < 20; second++) {
+      busy.value(EtcdMetric.PROPOSALS_COMMITTED, 1e6 + second * perSecond).healthy(1);
+    }
+
+    assertThat(new LoadRule().suspect(Facts.of(Samples.cluster(busy)))).hasSize(named ? 1 : 0);
+  }
+}

@@ -1,0 +1,129 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import static io.etcdprobe.core.watch.judge.Samples.SECOND;
+import static io.etcdprobe.core.watch.judge.Samples.cluster;
+import static io.etcdprobe.core.watch.judge.Samples.follower;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a busy, large or restarting cluster shows of its raft state without a fault. */
+class RaftRuleTest {
+
+  /** The leadership moves on with each restart, perhaps each time to the next one to restart. */
+  @ParameterizedTest
+  @CsvSource({"5, 5, false", "5, 6, true", "0, 4, true", "0, 3, false"})
+  void shouldAllowOneChangeOfTheLeaderForEachRestart(int restarted, int changes, boolean named) {
+    Samples[] members = {leader(), follower("m2"), follower("m3"), follower("m4"), follower("m5")};
+    for (int i = 0; i < members.length; i++) {
+      members[i].value(EtcdMetric.PROCESS_START, i < restarted ? 10 * i : -100_000).healthy(60);
+    }
+    List<Long> times = LongStream.rangeClosed(1, changes).map(i -> i * SECOND).boxed().toList();
+
+    assertThat(Samples.judge(cluster(List.of(), times, members)))
+        .extracting(Suspicion::cause)
+        .isEqualTo(named ? List.of(Cause.LEADER_FLAPPING) : List.of());
+  }
+
+  /** It leads on for an election timeout, and its requests hang. */
+  @Test
+  void shouldNotTakeTheLoopOfALeaderForStuckThatLostItsFollowers() {
+    Samples left = leader().healthy(20).hanging(4);
+
+    assertThat(
+            judge(
+                left,
+                follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 4),
+                follower("m3").healthy(20).silent(ReadError.Kind.REFUSED, 4)))
+        .extracting(Suspicion::cause)
+        .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN);
+  }
+
+  /** With 20,000 writes a second, 1,600 are on their way to a member that is 80 ms away. */
+  @ParameterizedTest
+  @CsvSource({"1600, false", "40000, true"})
+  void shouldNotCallAFollowerLateForEntriesThatAreOnTheirWay(int behind, boolean late) {
+    Samples leader = leader();
+    for (int second = 0; second < 20; second++) {
+      long index = 100_000 + 20_000L * second;
+      leader.committed(index).match("m2", index).match("m3", index - behind).healthy(1);
+    }
+
+    assertThat(judge(leader, follower("m2").healthy(20), follower("m3").healthy(20)))
+        .extracting(Suspicion::cause)
+        .isEqualTo(late ? List.of(Cause.FOLLOWER_LAGGING) : List.of());
+  }
+
+  /** The WAL has a disk of its own, and that of the database hangs. */
+  @ParameterizedTest
+  @CsvSource({"2, NONE", "5, WARNING", "8, CRITICAL"})
+  void shouldNameALeaderThatAppliesNothing(int seconds, String severity) {
+    assertThat(judge(appliesNothing(seconds, 0.002)))
+        .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
+        .isEqualTo(severity.equals("NONE") ? List.of() : List.of("RAFT_STUCK " + severity));
+  }
+
+  /** A disk is often slow before it hangs. */
+  @Test
+  void shouldNotHideThatAllWritesHangBehindADiskThatWasSlow() {
+    Finding slow =
+        new Finding("m1", Cause.DISK_SLOW, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+
+    assertThat(Samples.judge(cluster(appliesNothing(8, 0.25)), List.of(slow)))
+        .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
+        .containsExactlyInAnyOrder("DISK_SLOW WARNING", "RAFT_STUCK CRITICAL");
+  }
+
+  private static Samples[] appliesNothing(int seconds, double commitBefore) {
+    Samples leader = leader();
+    for (int second = 0; second < 20 + seconds; second++) {
+      leader
+          .value(EtcdMetric.PROPOSALS_COMMITTED, 100 + 5 * second)
+          .value(EtcdMetric.PROPOSALS_APPLIED, 100 + 5 * Math.min(second, 20))
+          .fsync(0.001);
+      if (second > 20) {
+        leader.failing(ReadError.Kind.TIMEOUT);
+      } else {
+        for (int i = 0; i < 10; i++) {
+          leader.commit(commitBefore);
+        }
+        leader.healthy(1);
+      }
+    }
+    return new Samples[] {
+      leader, follower("m2").healthy(20 + seconds), follower("m3").healthy(20 + seconds)
+    };
+  }
+
+  /** As on k3s without --metrics-endpoints: a disk that hangs shows in nothing else. */
+  @Test
+  void shouldNameAFollowerWhoseReadsHangAndWhoseDiskIsNotSeen() {
+    Samples hangs = follower("m2").healthy(20).hanging(8).withoutMetrics("gRPC alone");
+
+    assertThat(judge(leader().healthy(28), hangs, follower("m3").healthy(28)))
+        .singleElement()
+        .satisfies(
+            one -> {
+              assertThat(one.member()).isEqualTo("m2");
+              assertThat(one.cause()).isEqualTo(Cause.SLOW_REQUESTS);
+              assertThat(one.text()).startsWith("reads through it have got no answer for 8 s");
+            });
+  }
+
+  private static List<Suspicion> judge(Samples... members) {
+    return Samples.judge(cluster(members));
+  }
+}

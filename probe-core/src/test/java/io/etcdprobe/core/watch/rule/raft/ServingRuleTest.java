@@ -1,0 +1,173 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.Membership.NeverStarted;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Who counts as a voter and does not serve yet, and how many members a cluster can lose. */
+class ServingRuleTest {
+
+  private static final MemberInfo NAMELESS =
+      new MemberInfo("4d", "", List.of(), List.of("http://10.0.0.4:2380"), false);
+
+  private static Samples sending(String to) {
+    return Samples.leader().byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of(to, 1.0)).healthy(12);
+  }
+
+  private static Samples follower(String name) {
+    return Samples.follower(name).healthy(12);
+  }
+
+  private static Samples unanswering(String name) {
+    return Samples.follower(name).silent(ReadError.Kind.TIMEOUT, 12);
+  }
+
+  private static List<Suspicion> notServing(ClusterWindow cluster) {
+    return Samples.judge(cluster).stream()
+        .filter(said -> said.cause() == Cause.NOT_SERVING)
+        .toList();
+  }
+
+  @Test
+  void shouldSayThatNobodyIsLeftToSpareWhileAMemberGetsItsData() {
+    ClusterWindow cluster = Samples.cluster(sending("m3"), follower("m2"), unanswering("m3"));
+
+    assertThat(notServing(cluster))
+        .singleElement()
+        .satisfies(
+            only -> {
+              assertThat(only.member()).isEqualTo("m3");
+              assertThat(only.severity()).isEqualTo(Severity.WARNING);
+              assertThat(only.text())
+                  .contains(
+                      "m1 sends it the whole database (20 MB)",
+                      "2 of 3 members are available, 2 are needed: no member is left to spare");
+            });
+    assertThat(Facts.of(cluster).quorum().margin()).isZero();
+  }
+
+  @Test
+  void shouldOnlyMentionItWhereAnotherMemberMayBeLost() {
+    ClusterWindow cluster =
+        Samples.cluster(
+            sending("m5"), follower("m2"), follower("m3"), follower("m4"), unanswering("m5"));
+
+    assertThat(notServing(cluster)).extracting(Suspicion::severity).containsExactly(Severity.INFO);
+    assertThat(Facts.of(cluster).quorum().margin()).isEqualTo(1);
+  }
+
+  /** Its port is open while it reads its data. It is not paused. */
+  @Test
+  void shouldNotTakeAMemberThatStartsForAHangingOne() {
+    Samples starts =
+        Samples.follower("m3")
+            .healthy(3)
+            .silent(ReadError.Kind.REFUSED, 3)
+            .silent(ReadError.Kind.TIMEOUT, 6);
+
+    assertThat(Samples.judge(Samples.cluster(Samples.leader().healthy(12), follower("m2"), starts)))
+        .singleElement()
+        .satisfies(
+            only -> {
+              assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
+              assertThat(only.text()).contains("has not answered since it was started");
+            });
+  }
+
+  /** A leader that still has all entries sends those, and no snapshot. */
+  @Test
+  void shouldNotTakeAMemberForPausedThatWritesWhatItLacks() {
+    Samples leader = Samples.leader();
+    for (int i = 0; i < 12; i++) {
+      leader.match("m3", 100 * i).healthy(1);
+    }
+    Samples still = Samples.leader().match("m3", 100).healthy(12);
+
+    assertThat(Samples.judge(Samples.cluster(leader, follower("m2"), unanswering("m3"))))
+        .singleElement()
+        .satisfies(
+            only -> {
+              assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
+              assertThat(only.text()).contains("it writes what the leader sends");
+            });
+    assertThat(Samples.judge(Samples.cluster(still, follower("m2"), unanswering("m3"))))
+        .extracting(Suspicion::cause)
+        .contains(Cause.CPU_STARVED)
+        .doesNotContain(Cause.NOT_SERVING);
+  }
+
+  /** The list has its name only after it has written that itself. */
+  @Test
+  void shouldNotAdviseToRemoveAMemberThatRunsAndHasNoNameYet() {
+    Membership membership =
+        new Membership(
+            4, 0, true, List.of(), List.of(new NeverStarted(NAMELESS, 9 * Samples.SECOND)));
+    Samples leader =
+        Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("4d", 1.0)).healthy(12);
+    ClusterWindow cluster =
+        Samples.enrolled(Samples.cluster(leader, follower("m2"), follower("m3")), membership);
+
+    assertThat(Samples.judge(cluster))
+        .singleElement()
+        .satisfies(
+            only -> {
+              assertThat(only.member()).isEqualTo("10.0.0.4:2380");
+              assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
+              assertThat(only.severity()).isEqualTo(Severity.WARNING);
+              assertThat(only.advice()).doesNotContain("remove");
+            });
+  }
+
+  /** Without client URLs nobody asks it; the others do not reach it less for that. */
+  @Test
+  void shouldNotCallAMemberDownThatGetsItsDataAndHasNoClientUrl() {
+    MemberInfo unwatched = new MemberInfo("m3", "m3", List.of(), List.of(), false);
+    Samples leader = Samples.leader().byLabel(EtcdMetric.SNAPSHOT_SENDING, Map.of("m3", 1.0));
+    for (int i = 0; i < 12; i++) {
+      leader.committed(10_000 + i).match("m3", 0).healthy(1);
+    }
+    ClusterWindow cluster =
+        Samples.enrolled(
+            Samples.cluster(leader, follower("m2")),
+            new Membership(3, 0, true, List.of(unwatched), List.of()));
+
+    assertThat(Samples.judge(cluster))
+        .extracting(Suspicion::member, Suspicion::cause)
+        .contains(org.assertj.core.groups.Tuple.tuple("m3", Cause.NOT_SERVING))
+        .doesNotContain(org.assertj.core.groups.Tuple.tuple("m3", Cause.MEMBER_DOWN));
+  }
+
+  @Test
+  void shouldNotCountAMemberThatAnswersButWritesNothing() {
+    Samples leader = Samples.leader();
+    for (int i = 0; i < 12; i++) {
+      leader.committed(10_000 + i).match("m2", 10_000 + i).match("m3", 10_002).healthy(1);
+    }
+
+    assertThat(Facts.of(Samples.cluster(leader, follower("m2"), follower("m3"))).quorum())
+        .isEqualTo(new Quorum(3, 2, 2, true));
+  }
+
+  /** A cluster of two can lose nobody, however well it is. That is its size and no fault. */
+  @Test
+  void shouldFindNothingInAClusterOfTwoThatIsWell() {
+    ClusterWindow cluster = Samples.cluster(Samples.leader().healthy(12), follower("m2"));
+
+    assertThat(Samples.judge(cluster)).isEmpty();
+    assertThat(Facts.of(cluster).quorum().margin()).isZero();
+  }
+}
