@@ -39,6 +39,7 @@
             <configuration>
               <includes>
                 <include>io/etcdprobe/testing/**</include>
+                <include>io/etcdprobe/core/watch/judge/Samples*</include>
               </includes>
             </configuration>
           </execution>

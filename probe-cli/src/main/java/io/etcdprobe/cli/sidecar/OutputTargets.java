@@ -70,6 +70,9 @@ final class OutputTargets {
     if (options.record() != null) {
       check("record", options.record());
     }
+    if (options.trace() != null) {
+      check("trace", options.trace());
+    }
   }
 
   private static void check(String key, Path file) throws UsageException {
