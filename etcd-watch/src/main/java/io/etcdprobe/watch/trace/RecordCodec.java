@@ -77,7 +77,7 @@ final class RecordCodec implements Codec {
     for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
       Integer position = positions.get(key);
       if (position == null) {
-        throw new UnknownFieldException(key);
+        throw new UnknownNameException(key);
       }
       in.nextToken();
       values[position] = components.get(position).codec.readOrNull(in, values[position]);
@@ -90,11 +90,11 @@ final class RecordCodec implements Codec {
     }
   }
 
-  /** The trace has a field that this version does not know. */
-  static final class UnknownFieldException extends IOException {
+  /** The trace has a field or an enum constant that this version does not know. */
+  static final class UnknownNameException extends IOException {
     private static final long serialVersionUID = 1;
 
-    UnknownFieldException(String key) {
+    UnknownNameException(String key) {
       super(key);
     }
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
+import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
 /** Reads a trace, which may be compressed with gzip or xz. */
@@ -44,9 +45,12 @@ public final class TraceReader implements AutoCloseable {
     } catch (IOException failed) {
       raw.close();
       String reason =
-          failed instanceof EOFException
-              ? "it is truncated. Copy it again"
-              : TraceWriter.reason(failed);
+          switch (failed) {
+            case EOFException _ -> "it is truncated. Copy it again";
+            case MemoryLimitException _ ->
+                "it needs too much memory to decompress. Run xz -d first";
+            default -> TraceWriter.reason(failed);
+          };
       throw new IOException("cannot replay " + file + ": " + reason, failed);
     }
   }
@@ -68,7 +72,7 @@ public final class TraceReader implements AutoCloseable {
     if (!header.startsWith(TraceEncoder.MAGIC)) {
       throw new IOException("it is not a trace. Record one with: etcd-probe watch --trace FILE");
     }
-    if (!header.equals(expected)) {
+    if (!header.replace('\r', '\n').equals(expected)) {
       throw expected.startsWith(header)
           ? new EOFException()
           : new IOException("a newer etcd-probe recorded it. Replay it with that version");
@@ -91,11 +95,18 @@ public final class TraceReader implements AutoCloseable {
       previous = (WatchReadings) TraceEncoder.READINGS.read(in, previous);
       evaluations++;
       return previous;
-    } catch (RecordCodec.UnknownFieldException unknown) {
+    } catch (RecordCodec.UnknownNameException unknown) {
       throw new IOException(
           "cannot replay " + file + ": a newer etcd-probe recorded it. Replay it with that version",
           unknown);
     } catch (IOException | RuntimeException damaged) {
+      if (evaluations == 0) {
+        throw new IOException(
+            "cannot replay "
+                + file
+                + ": it is truncated or damaged in line 2, its first evaluation",
+            damaged);
+      }
       // A runtime exception is an index out of range or a value that a record refuses.
       throw new IOException(
           "%s is truncated or damaged in line %d. Only the %d evaluations before it can be replayed"

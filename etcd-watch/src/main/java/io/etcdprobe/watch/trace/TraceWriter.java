@@ -119,16 +119,35 @@ public final class TraceWriter implements AutoCloseable {
 
   private static FileChannel begin(Path file) throws IOException {
     if (holdsTrace(file)) {
+      try (FileChannel previous =
+          FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+        locked(previous);
+      }
       Path older = file.resolveSibling(file.getFileName() + ".1");
       if (holdsTrace(older)) {
         Files.delete(older);
       }
       Files.move(file, older);
     }
-    return FileChannel.open(
-        file,
-        Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+    FileChannel channel =
+        FileChannel.open(
+            file,
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
+    try {
+      return locked(channel);
+    } catch (IOException inUse) {
+      channel.close();
+      throw inUse;
+    }
+  }
+
+  /** Locks a file until the channel is closed, so that no other process replaces it meanwhile. */
+  private static FileChannel locked(FileChannel channel) throws IOException {
+    if (channel.tryLock() == null) {
+      throw new IOException("another etcd-probe is writing it. Choose another name");
+    }
+    return channel;
   }
 
   /**

@@ -59,7 +59,7 @@ final class ValueCodecs {
     } else if (type == String.class) {
       return new Text();
     } else if (type.isEnum()) {
-      return constants(type);
+      return new Constant(type);
     } else if (type == Duration.class) {
       return new Converted<>(Duration.class, Duration::toMillis, Duration::ofMillis, whole, null);
     } else if (type == Instant.class) {
@@ -106,15 +106,25 @@ final class ValueCodecs {
     return LatencyProfile.of(histogram, 0);
   }
 
-  private static <E> Codec constants(Class<E> type) {
-    Function<E, String> name = constant -> ((Enum<?>) constant).name();
-    Function<String, E> constant =
-        text ->
-            Arrays.stream(type.getEnumConstants())
-                .filter(each -> name.apply(each).equals(text))
-                .findFirst()
-                .orElseThrow();
-    return new Converted<>(type, name, constant, new Text(), null);
+  /** Writes the name of an enum constant. */
+  private record Constant(Class<?> type) implements Codec {
+
+    @Override
+    public void write(JsonGenerator out, @Nullable Object previous, Object value)
+        throws IOException {
+      out.writeString(((Enum<?>) value).name());
+    }
+
+    @Override
+    public Object read(JsonParser in, @Nullable Object previous) throws IOException {
+      Codec.expect(in, JsonToken.VALUE_STRING);
+      for (Object constant : type.getEnumConstants()) {
+        if (((Enum<?>) constant).name().equals(in.getText())) {
+          return constant;
+        }
+      }
+      throw new RecordCodec.UnknownNameException(in.getText());
+    }
   }
 
   /** Stores a value as another type. */

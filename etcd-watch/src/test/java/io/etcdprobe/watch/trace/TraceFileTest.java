@@ -144,6 +144,8 @@ class TraceFileTest {
         "etcd-probe trace 1|it is truncated",
         "etcd-probe trace 2~{}|a newer etcd-probe recorded it",
         "etcd-probe trace 1~{\"novelty\":1}|a newer etcd-probe recorded it",
+        "etcd-probe trace 1~{\"unwatched\":[0,{\"kind\":\"NOVELTY\"}]}|a newer etcd-probe recorded"
+            + " it",
         "etcd-probe trace 1~[]|is truncated or damaged in line 2",
         "etcd-probe trace 1~{}|is truncated or damaged in line 2",
         "etcd-probe trace 1~{\"listed\":[7]}|is truncated or damaged in line 2"

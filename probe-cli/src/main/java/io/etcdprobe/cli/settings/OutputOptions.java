@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.cli.common.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,5 +65,19 @@ public record OutputOptions(
         reader.require(EVENTS),
         reader.get(RECORD),
         reader.get(TRACE));
+  }
+
+  /**
+   * Checks that the trace and the record are different files.
+   *
+   * @throws UsageException if they have the same path
+   */
+  public static void checkDistinct(@Nullable Path trace, @Nullable Path record)
+      throws UsageException {
+    if (trace != null
+        && record != null
+        && trace.toAbsolutePath().normalize().equals(record.toAbsolutePath().normalize())) {
+      throw new UsageException("trace and record are the same file. Give each its own");
+    }
   }
 }

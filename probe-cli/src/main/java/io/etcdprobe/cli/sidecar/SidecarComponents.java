@@ -71,6 +71,7 @@ final class SidecarComponents implements AutoCloseable {
     this.metrics = metrics;
     this.pauses = pauses;
     this.timer = timer;
+    OutputOptions.checkDistinct(options.output().trace(), options.output().record());
     trace = OutputTargets.trace(options.output().trace(), log);
     events = OutputTargets.events(options.output().events(), log);
     record = OutputTargets.record(options.output().record(), log);

@@ -26,7 +26,13 @@ final class TraceReplay {
       long start = System.nanoTime();
       while (true) {
         output.show(step.report(), step.evaluation());
-        Replay.Step next = replay.next();
+        Replay.Step next;
+        try {
+          next = replay.next();
+        } catch (IOException truncated) {
+          output.end(step.report(), step.evaluation());
+          throw truncated;
+        }
         if (next == null
             || stop.await(
                 realTime ? start + next.elapsedNanos() - System.nanoTime() : 0,

@@ -181,11 +181,11 @@ public final class WatchCommand extends ProbeCommand {
     if (fleet != null) {
       return watch(fleet);
     }
-    checkOnce();
     checkWhy();
     if (replay != null) {
       return replay(replay);
     }
+    checkOnce();
     if (realTime) {
       throw new UsageException("--real-time is the speed of a replay. Add --replay FILE");
     }
@@ -351,6 +351,7 @@ public final class WatchCommand extends ProbeCommand {
 
   private @Nullable TraceWriter trace() throws UsageException {
     Path file = cluster.get(OutputOptions.TRACE);
+    OutputOptions.checkDistinct(file, cluster.get(OutputOptions.RECORD));
     try {
       return file == null
           ? null

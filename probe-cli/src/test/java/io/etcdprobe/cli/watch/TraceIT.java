@@ -44,6 +44,12 @@ class TraceIT {
               "--endpoints=" + cluster.endpoints(),
               "--trace=" + trace);
       watch.until("a report", () -> watch.printed().contains("\n"));
+      watch.until("the trace begins", () -> Files.size(trace) > 0);
+      assertThat(
+              ProbeProcess.inside(
+                      "watch", "--endpoints=" + cluster.endpoints(), "--for=1s", "--trace=" + trace)
+                  .err())
+          .contains("another etcd-probe is writing it");
       cluster.member(2).kill();
       watch.until("the finding", () -> watch.printed().contains("member-down"));
       watch.signal("TERM");
@@ -54,6 +60,11 @@ class TraceIT {
     assertThat(replay.err()).isEmpty();
     assertThat(verdicts(replay)).isEqualTo(verdicts(live));
     assertThat(replay.status()).isEqualTo(live.status());
+    Path cut = Files.writeString(scratch.resolve("cut"), Files.readString(trace) + "{\"window\":{");
+    Result partial = ProbeProcess.inside("watch", "--replay=" + cut, "--once");
+    assertThat(partial.status()).isEqualTo(3);
+    assertThat(partial.out()).contains("CRITICAL");
+    assertThat(partial.errLines()).singleElement().asString().contains("is truncated");
     assertThat(ProbeProcess.inside("watch", "--replay=" + trace, "--why").out())
         .contains(
             "fact  m3: unreachable",

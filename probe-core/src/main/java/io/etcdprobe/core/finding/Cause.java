@@ -146,6 +146,7 @@ public enum Cause implements Keyed {
   VERSION_DEFECT(
       "version with a known defect", "update etcd to the latest patch of its minor version"),
   /** Its clock is wrong. */
+  // The last cause that a watch reports. Add new ones above; those below are only for explain.
   CLOCK(
       "clock",
       "let chrony or another time service set the clocks of all members; leases and"

@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 public final class Sensitivity {
 
   static final Path PAGE = Path.of("docs/thresholds.md");
-  private static final Path ENGINE = Path.of("probe-core/src/main/java/io/etcdprobe/core/watch");
+  private static final Path SOURCES = Path.of("probe-core/src/main/java");
+  private static final Path ENGINE = SOURCES.resolve("io/etcdprobe/core/watch");
   static final Path THRESHOLDS = ENGINE.resolve("Thresholds.java");
 
   /** Matches the type, the name, the number and the unit of a threshold. */
@@ -133,6 +134,8 @@ public final class Sensitivity {
         new ArrayList<>(
             List.of(
                 "-proc:none",
+                "-sourcepath",
+                SOURCES.toString(),
                 "-cp",
                 classPath,
                 "-d",
