@@ -95,7 +95,7 @@ class TraceIT {
       EtcdMember member = cluster.member(0);
       member.ctl("put", "/registry/hidden-key", "hidden-value");
       member.ctl("user", "add", "root:other");
-      member.ctl("user", "add", "hidden-user:hidden-password");
+      member.ctl("user", "add", "watcher:hidden-password");
       member.ctl("auth", "enable");
       Path password = Files.writeString(scratch.resolve("password"), "hidden-password");
 
@@ -103,7 +103,7 @@ class TraceIT {
           "watch",
           "--for=4s",
           "--endpoints=" + cluster.url(0),
-          "--user=hidden-user",
+          "--user=watcher",
           "--password-file=" + password,
           "--canary-key=hidden-canary",
           "--trace=" + trace);
