@@ -21,6 +21,7 @@ public final class MetricsReadings {
           "server_id", EtcdMetric.BY_SERVER,
           "server_version", EtcdMetric.BY_VERSION,
           "cluster_version", EtcdMetric.BY_CLUSTER_VERSION,
+          "grpc_method", EtcdMetric.BY_METHOD,
           "action", EtcdMetric.BY_ACTION);
 
   private MetricsReadings() {}
@@ -37,6 +38,7 @@ public final class MetricsReadings {
 
   private static Set<String> sparseFamilies() {
     Set<String> sparse = new HashSet<>(EtcdMetric.BY_CODE);
+    sparse.addAll(EtcdMetric.BY_METHOD);
     sparse.addAll(EtcdMetric.IN_PART);
     return sparse;
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -268,6 +269,27 @@ class MetricsParserTest {
 
     assertThat(MetricsReadings.of(page, OptionalLong.empty()).byLabel(EtcdMetric.HANDLED))
         .containsExactly(entry("OK", 3.0));
+  }
+
+  /** The pages of 3.4 and 3.5 are from members that served no gRPC requests. */
+  @ParameterizedTest
+  @CsvSource({"3.4.23, 0", "3.5.16, 0", "3.6.13, 3803", "3.7.0, 3803"})
+  void readsTheClientLoadOfEveryVersion(String version, double puts) throws Exception {
+    try (InputStream page = getClass().getResourceAsStream(version + "/metrics-leader.txt")) {
+      MetricsReading reading =
+          MetricsReadings.of(MetricsReadings.parser().parse(page), OptionalLong.empty());
+
+      assertThat(reading.byLabel(EtcdMetric.REQUESTS))
+          .isEqualTo(puts == 0 ? Map.of() : Map.of("Put", puts));
+      assertThat(reading.values())
+          .containsKeys(
+              EtcdMetric.CLIENT_SENT_BYTES,
+              EtcdMetric.CLIENT_RECEIVED_BYTES,
+              EtcdMetric.WATCHERS,
+              EtcdMetric.SLOW_WATCHERS,
+              EtcdMetric.WATCH_EVENTS,
+              EtcdMetric.PENDING_EVENTS);
+    }
   }
 
   @Test

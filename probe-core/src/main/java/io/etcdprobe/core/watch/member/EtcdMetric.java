@@ -66,6 +66,25 @@ public final class EtcdMetric {
   /** Writes to the v2 store, which no v3 watch sees. Membership changes are among them. */
   public static final String V2_WRITES = "etcd_debugging_store_writes_total";
 
+  /**
+   * Requests by method. Each message of a stream counts, so unlike {@code
+   * grpc_server_started_total} it includes lease renewals and new watches.
+   */
+  public static final String REQUESTS = "grpc_server_msg_received_total";
+
+  public static final String CLIENT_SENT_BYTES = "etcd_network_client_grpc_sent_bytes_total";
+  public static final String CLIENT_RECEIVED_BYTES =
+      "etcd_network_client_grpc_received_bytes_total";
+  public static final String WATCHERS = "etcd_debugging_mvcc_watcher_total";
+
+  /** Watchers that are behind, including those that have just started at an old revision. */
+  public static final String SLOW_WATCHERS = "etcd_debugging_mvcc_slow_watcher_total";
+
+  public static final String WATCH_EVENTS = "etcd_debugging_mvcc_events_total";
+
+  /** Events in the queues of all watch streams. */
+  public static final String PENDING_EVENTS = "etcd_debugging_mvcc_pending_events_total";
+
   public static final String DESCRIPTORS = "process_open_fds";
   public static final String DESCRIPTOR_LIMIT = "process_max_fds";
   public static final String CPU_SECONDS = "process_cpu_seconds_total";
@@ -94,6 +113,12 @@ public final class EtcdMetric {
           REVISION,
           COMPACT_REVISION,
           KEYS,
+          CLIENT_SENT_BYTES,
+          CLIENT_RECEIVED_BYTES,
+          WATCHERS,
+          SLOW_WATCHERS,
+          WATCH_EVENTS,
+          PENDING_EVENTS,
           DESCRIPTORS,
           DESCRIPTOR_LIMIT,
           CPU_SECONDS,
@@ -124,6 +149,9 @@ public final class EtcdMetric {
 
   /** Counters of unary requests with a label {@code grpc_code}. Codes with 0 are left out. */
   public static final Set<String> BY_CODE = Set.of(HANDLED);
+
+  /** Counters with a label {@code grpc_method}. Methods with 0 are left out. */
+  public static final Set<String> BY_METHOD = Set.of(REQUESTS);
 
   /** Counters of which only one value of a label is read. Those with 0 are left out. */
   public static final Set<String> IN_PART = Set.of(SENT);
