@@ -2,6 +2,7 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ public record WatchReport(
    * @param learners members that do not vote
    * @param quorum how many voting members are needed
    * @param leaderChanges changes of the leader since the watch began
+   * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve
+   *     Kubernetes
    */
   public record Cluster(
       @Nullable String name,
@@ -55,7 +58,8 @@ public record WatchReport(
       @MaybeUnknown int size,
       int learners,
       @MaybeUnknown int quorum,
-      long leaderChanges) {
+      long leaderChanges,
+      @Nullable List<ApiServer> apiServers) {
 
     /** The only cluster that is watched. */
     public Cluster(
@@ -66,7 +70,23 @@ public record WatchReport(
         int learners,
         int quorum,
         long leaderChanges) {
-      this(null, Map.of(), "", id, term, leader, size, learners, quorum, leaderChanges);
+      this(null, Map.of(), "", id, term, leader, size, learners, quorum, leaderChanges, null);
+    }
+
+    /** Returns the same cluster with these Kubernetes API servers. */
+    public Cluster serving(List<ApiServer> servers) {
+      return new Cluster(
+          name,
+          labels,
+          trouble,
+          id,
+          term,
+          leader,
+          size,
+          learners,
+          quorum,
+          leaderChanges,
+          List.copyOf(servers));
     }
   }
 
@@ -130,7 +150,8 @@ public record WatchReport(
             cluster.size,
             cluster.learners,
             cluster.quorum,
-            cluster.leaderChanges),
+            cluster.leaderChanges,
+            cluster.apiServers),
         members,
         unwatched,
         findings,

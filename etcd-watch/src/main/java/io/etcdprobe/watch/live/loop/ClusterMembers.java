@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,23 @@ final class ClusterMembers {
       }
     }
     return sources;
+  }
+
+  /**
+   * Returns the source of a member that is up to date, or without a quorum of any that responds;
+   * null if none does, or while the member list has not been requested.
+   */
+  @Nullable MemberSource anySource() {
+    if (list() == null) {
+      return null;
+    }
+    return Stream.concat(
+            responding().values().stream(),
+            samplers.values().stream()
+                .filter(sampler -> sampler.member.answers() && !sampler.member.foreign())
+                .map(sampler -> sampler.source))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the watched endpoints, except those of a proxy or load balancer. */

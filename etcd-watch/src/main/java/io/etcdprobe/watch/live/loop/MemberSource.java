@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.HealthReading;
@@ -57,6 +58,9 @@ public interface MemberSource extends AutoCloseable {
 
   /** Reads the key behind {@code can-stop --hold}. */
   ReadResult<Optional<StopHold>> hold();
+
+  /** Reads the keys of the Kubernetes API servers. The member responds without its peers. */
+  ReadResult<ApiServerKeys> apiServers();
 
   /** Reads the certificate at the peer URL of any member. */
   ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException;

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.HealthReading;
@@ -16,6 +17,7 @@ import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
+import io.etcdprobe.watch.client.grpc.KubernetesKeys;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.http.PeerCertificates;
@@ -286,6 +288,11 @@ final class RemoteSource implements MemberSource {
   @Override
   public ReadResult<Optional<StopHold>> hold() {
     return overGrpc(() -> new HoldKey(grpc).read().map(entry -> entry.map(HoldKey.Entry::hold)));
+  }
+
+  @Override
+  public ReadResult<ApiServerKeys> apiServers() {
+    return overGrpc(() -> KubernetesKeys.read(grpc));
   }
 
   @Override

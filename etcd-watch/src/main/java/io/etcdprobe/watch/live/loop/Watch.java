@@ -9,11 +9,15 @@ import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.judge.SettledVerdict;
+import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.live.keys.KeysOnDemand;
 import io.etcdprobe.watch.live.polling.PollingPolicy;
 import io.etcdprobe.watch.live.polling.PollingRounds;
@@ -49,6 +53,8 @@ public final class Watch implements AutoCloseable {
   private final LocalSampler local;
   private final ClusterMembers members;
   private final Inspector inspector;
+  private final KubernetesSampler kubernetes;
+  private final RevisionTracker revisions = new RevisionTracker();
   private final long began;
   private volatile MemberTiming timing;
 
@@ -74,6 +80,7 @@ public final class Watch implements AutoCloseable {
     this.began = clock.nanoTime();
     this.options = options;
     this.inspector = new Inspector(clock);
+    this.kubernetes = new KubernetesSampler(clock, NameService.SYSTEM);
     this.timing = options.otherwise();
     this.alone = shared == null;
     this.sharedLimits = shared == null ? SharedLimits.none(clock) : shared;
@@ -321,18 +328,24 @@ public final class Watch implements AutoCloseable {
 
   private ClusterWindow window(long now, Instant wall) {
     List<MemberWindow> windows = members.met().stream().map(member -> window(member, now)).toList();
+    Membership membership = members.membership(windows, now);
+    List<Alarm> alarms = members.alarms(now);
+    KubernetesReadings apiServers =
+        kubernetes.update(members.listed(), members.anySource(), quiet.inspecting(now));
     return new ClusterWindow(
         now,
         wall,
         windows,
-        members.membership(windows, now),
-        members.alarms(now),
+        membership,
+        alarms,
         options.otherwise(),
         leaders.changes(),
         Stream.concat(sharedLimits.ownDelay().recent(now).stream(), local.probeDelays().stream())
             .sorted(Comparator.comparingLong(delay -> delay.endNanos() - now))
             .toList(),
-        wallClock.look(now, 1_000_000 * wall.toEpochMilli()));
+        wallClock.look(now, 1_000_000 * wall.toEpochMilli()),
+        apiServers,
+        revisions.update(windows, membership, apiServers, !alarms.isEmpty(), now));
   }
 
   private MemberWindow window(WatchedMember member, long now) {
@@ -366,6 +379,7 @@ public final class Watch implements AutoCloseable {
       sharedLimits.close();
     }
     inspector.close();
+    kubernetes.close();
     members.samplers().forEach(MemberSampler::close);
     if (keys != null) {
       keys.close();

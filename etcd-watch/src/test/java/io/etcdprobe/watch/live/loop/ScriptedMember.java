@@ -2,6 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.FlagsReading;
@@ -83,6 +84,12 @@ public final class ScriptedMember implements UninspectedSource {
   private volatile double growth;
 
   private volatile long growsSince;
+
+  /** The revision that its linearizable reads return. */
+  volatile long revision = 1;
+
+  /** The keys of API servers; null if they may not be read. */
+  volatile @Nullable ApiServerKeys apiServers;
 
   /** The member that it follows; itself if it leads. */
   volatile String leader = "1";
@@ -315,12 +322,18 @@ public final class ScriptedMember implements UninspectedSource {
       return ReadResult.failed(
           start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2 s"));
     }
-    return answered(1L, cutOff ? TIMEOUT : Math.max(takes, stalledUntil - clock.nanoTime()));
+    return answered(revision, cutOff ? TIMEOUT : Math.max(takes, stalledUntil - clock.nanoTime()));
   }
 
   @Override
   public ReadResult<Long> serializableRead(String key) {
     return answered(1L);
+  }
+
+  @Override
+  public ReadResult<ApiServerKeys> apiServers() {
+    ApiServerKeys keys = apiServers;
+    return keys == null ? UninspectedSource.super.apiServers() : answered(keys);
   }
 
   @Override

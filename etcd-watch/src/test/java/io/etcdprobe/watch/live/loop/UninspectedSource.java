@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -17,6 +18,11 @@ interface UninspectedSource extends MemberSource {
 
   @Override
   default ReadResult<DataHash> hash(long revision) {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<ApiServerKeys> apiServers() {
     return refused();
   }
 

@@ -6,6 +6,7 @@ import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchReport.Cluster;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.member.ApiServer;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * A watch report as text: the status in a sentence, the members, riskiest first, and the findings,
@@ -65,6 +67,7 @@ public final class WatchText {
       page.text(ReachabilityText.assumption(report));
       page.blank();
     }
+    apiServers();
     unwatched();
     if (report.findings().isEmpty()) {
       page.text(nothing());
@@ -99,6 +102,19 @@ public final class WatchText {
                 : Quantity.count(cluster.leaderChanges(), "leader change", "leader changes"))
         .append(" since the watch began")
         .toString();
+  }
+
+  private void apiServers() {
+    List<ApiServer> servers = report.cluster().apiServers();
+    if (servers == null) {
+      return;
+    }
+    String names =
+        servers.stream()
+            .map(server -> server.displayName() + (server.alive() ? "" : " (lease expired)"))
+            .collect(Collectors.joining(", "));
+    page.text("Kubernetes API servers: " + (names.isEmpty() ? "none seen" : names));
+    page.blank();
   }
 
   private void unwatched() {

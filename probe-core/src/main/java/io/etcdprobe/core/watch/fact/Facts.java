@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
@@ -16,13 +17,15 @@ import java.util.stream.Stream;
  * @param members the facts of each watched member
  * @param quorum how many voters are serving
  * @param sharedStalls the stalls that several members had at the same moment
+ * @param apiServers the Kubernetes API servers, and the members that share a node with them
  */
 public record Facts(
     ClusterWindow window,
     ProbeLateness probe,
     List<MemberFacts> members,
     Quorum quorum,
-    SharedStalls sharedStalls) {
+    SharedStalls sharedStalls,
+    ApiServers apiServers) {
 
   /** Computes the facts. */
   public static Facts of(ClusterWindow window) {
@@ -40,7 +43,17 @@ public record Facts(
         ProbeLateness.of(window),
         List.copyOf(members),
         Quorum.of(members, window),
-        SharedStalls.of(members, window));
+        SharedStalls.of(members, window),
+        ApiServers.of(window));
+  }
+
+  /**
+   * Returns whether the cluster is known to hold Kubernetes data. Once true, it stays true during
+   * an outage. It is false if the keys may not be read.
+   */
+  public boolean servesKubernetes() {
+    KubernetesReadings readings = window.kubernetes();
+    return readings != null && readings.served();
   }
 
   /** Returns the facts of a member of the window. */

@@ -64,9 +64,7 @@ public final class ClusterReport {
             .thenComparing(
                 report -> MemberReports.worst(report.name(), findings), Comparator.reverseOrder())
             .thenComparing(MemberReport::name));
-    return new WatchReport(
-        window.now(),
-        status(findings, answered, overGrpc && !unproven),
+    WatchReport.Cluster whole =
         new WatchReport.Cluster(
             cluster,
             readings.term(),
@@ -74,7 +72,11 @@ public final class ClusterReport {
             window.membership().known() ? window.voters() : 0,
             window.membership().learners(),
             window.membership().known() ? window.quorum() : 0,
-            readings.leaderChanges()),
+            readings.leaderChanges());
+    return new WatchReport(
+        window.now(),
+        status(findings, answered, overGrpc && !unproven),
+        facts.servesKubernetes() ? whole.serving(facts.apiServers().all()) : whole,
         members,
         readings.unwatched(),
         findings,

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latest answers of a cluster's members, with its membership, alarms and timing.
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  * @param leaderChangesNanos when the leader changed, monotonic, oldest first
  * @param probeDelays the recent delays of the probe itself, oldest first
  * @param clockStepNanos how far the prober's wall clock jumped lately, 0 if it did not
+ * @param kubernetes what was read about API servers; null before the first result
+ * @param revisionDrop the latest time that the revision went back; null if it never did
  */
 public record ClusterWindow(
     long nowNanos,
@@ -34,7 +37,9 @@ public record ClusterWindow(
     MemberTiming otherwise,
     List<Long> leaderChangesNanos,
     List<ProbeDelay> probeDelays,
-    long clockStepNanos) {
+    long clockStepNanos,
+    @Nullable KubernetesReadings kubernetes,
+    @Nullable RevisionDrop revisionDrop) {
 
   /** Whether another member could take the leadership from a leader. */
   public enum OtherVoters {

@@ -577,7 +577,9 @@ public final class Samples {
         MemberTiming.given(ElectionTiming.DEFAULT),
         changes,
         List.of(),
-        0);
+        0,
+        null,
+        null);
   }
 
   /** The same cluster, with a prober that stood still itself. */
