@@ -268,7 +268,7 @@ spec:
             runbook: docs/runbook.md#etcdprobenosparemember
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenosparemember'
         - alert: EtcdProbeFindingWarning
-          expr: member_cause:etcd_probe_finding_severity:agreed >= 2 < 3
+          expr: member_cause:etcd_probe_finding_severity:agreed{cause!="certificate-expiry"} >= 2 < 3
           for: 5m
           labels:
             severity: warning
@@ -279,6 +279,21 @@ spec:
               of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it.
             runbook: docs/runbook.md#etcdprobefindingwarning
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobefindingwarning'
+        - alert: EtcdProbeCertificateExpiring
+          # The sidecars all see the members' certificates, but each has a client certificate of its own.
+          expr: >-
+            min by (job, namespace, cluster, member, use) (etcd_probe_certificate_expiry_timestamp_seconds{use!="client"}
+            and etcd_probe_certificate_overdue_timestamp_seconds < time())
+            or (etcd_probe_certificate_expiry_timestamp_seconds{use="client"}
+            and etcd_probe_certificate_overdue_timestamp_seconds < time())
+          for: 2m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The {{ $labels.use }} certificate of {{ or $labels.instance $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} must be renewed."
+            description: It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
+            runbook: docs/runbook.md#etcdprobecertificateexpiring
+            runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecertificateexpiring'
         - alert: EtcdProbeLeadershipLossesExpected
           expr: member:etcd_probe_member_leadership_losses_per_day:agreed > 1
           for: 10m

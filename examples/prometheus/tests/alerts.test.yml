@@ -213,6 +213,34 @@ tests:
               runbook: "docs/runbook.md#etcdprobevolumefewinodes"
               runbook_url: "docs/runbook.md#etcdprobevolumefewinodes"
               summary: "The volume with etcd's data on m1:9579 runs out of inodes."
+  # Two sidecars see that m1's peer certificate is overdue. m2's server certificate expires sooner, but is not overdue.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_probe_certificate_expiry_timestamp_seconds{job="control-plane-probe", instance="m1:9579", member="m1", use="peer"}', values: '86400x30'}
+      - {series: 'etcd_probe_certificate_overdue_timestamp_seconds{job="control-plane-probe", instance="m1:9579", member="m1", use="peer"}', values: '600x30'}
+      - {series: 'etcd_probe_certificate_expiry_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="m1", use="peer"}', values: '86400x30'}
+      - {series: 'etcd_probe_certificate_overdue_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="m1", use="peer"}', values: '600x30'}
+      - {series: 'etcd_probe_certificate_expiry_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="m2", use="server"}', values: '3600x30'}
+      - {series: 'etcd_probe_certificate_overdue_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="m2", use="server"}', values: '3240x30'}
+      - {series: 'etcd_probe_certificate_expiry_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="cluster", use="client"}', values: '86400x30'}
+      - {series: 'etcd_probe_certificate_overdue_timestamp_seconds{job="control-plane-probe", instance="m2:9579", member="cluster", use="client"}', values: '600x30'}
+    alert_rule_test:
+      - {alertname: EtcdProbeCertificateExpiring, eval_time: 9m, exp_alerts: []}
+      - alertname: EtcdProbeCertificateExpiring
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {member: "m1", use: "peer", job: "control-plane-probe", severity: "warning"}
+            exp_annotations:
+              description: "It is valid until 1970-01-02 00:00:00 +0000 UTC. New connections fail after that."
+              runbook: "docs/runbook.md#etcdprobecertificateexpiring"
+              runbook_url: "docs/runbook.md#etcdprobecertificateexpiring"
+              summary: "The peer certificate of m1 must be renewed."
+          - exp_labels: {instance: "m2:9579", member: "cluster", use: "client", job: "control-plane-probe", severity: "warning"}
+            exp_annotations:
+              description: "It is valid until 1970-01-02 00:00:00 +0000 UTC. New connections fail after that."
+              runbook: "docs/runbook.md#etcdprobecertificateexpiring"
+              runbook_url: "docs/runbook.md#etcdprobecertificateexpiring"
+              summary: "The client certificate of m2:9579 must be renewed."
   # One sidecar of three calls m3 down, and it is the one that is cut off; then two do.
   - interval: 1m
     input_series:

@@ -104,6 +104,7 @@ class DashboardIT {
     }
     assertThat(unused)
         .isSubsetOf(
+            "etcd_probe_certificate_overdue_timestamp_seconds",
             "etcd_probe_cluster_labels",
             "etcd_probe_disk_last_sample_timestamp_seconds",
             "etcd_probe_last_judgement_timestamp_seconds",

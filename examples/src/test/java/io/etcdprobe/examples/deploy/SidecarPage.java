@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -108,7 +109,10 @@ final class SidecarPage implements AutoCloseable {
             List.of(),
             List.of(finding),
             null,
-            availability());
+            availability(),
+            List.of(
+                new CertificateExpiry(
+                    "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))));
     DiskProbeReport probe =
         new DiskProbeReport(
             ProbeState.BACKING_OFF,

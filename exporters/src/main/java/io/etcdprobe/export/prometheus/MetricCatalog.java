@@ -62,13 +62,22 @@ public enum MetricCatalog {
       GAUGE,
       "How long the sample under way has taken so far, seconds; 0 if none is."),
   VOLUME_SIZE(
-      "etcd_probe_volume_size_bytes", GAUGE, "Size of the volume that holds etcd's data, bytes."),
-  VOLUME_FREE("etcd_probe_volume_free_bytes", GAUGE, "Free on it for an unprivileged user, bytes."),
+      "etcd_probe_volume_size_bytes",
+      GAUGE,
+      "Size of a volume with etcd's files, bytes. The volume of probe-dir has no volume label. Any"
+          + " other is data or wal.",
+      "volume"),
+  VOLUME_FREE(
+      "etcd_probe_volume_free_bytes",
+      GAUGE,
+      "Free on it for an unprivileged user, bytes.",
+      "volume"),
   VOLUME_FREE_INODES(
       "etcd_probe_volume_free_inodes",
       GAUGE,
-      "Free inodes of it; absent where the file system counts none."),
-  VOLUME_READ_ONLY("etcd_probe_volume_read_only", GAUGE, "1 if it is read-only, else 0."),
+      "Free inodes of it; absent where the file system counts none.",
+      "volume"),
+  VOLUME_READ_ONLY("etcd_probe_volume_read_only", GAUGE, "1 if it is read-only, else 0.", "volume"),
   HOST_PRESSURE(
       "etcd_probe_host_pressure_seconds_total",
       COUNTER,
@@ -191,6 +200,20 @@ public enum MetricCatalog {
       "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database, bytes.", "member"),
   MEMBER_QUOTA(
       "etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database, bytes.", "member"),
+  CERTIFICATE_EXPIRY(
+      "etcd_probe_certificate_expiry_timestamp_seconds",
+      GAUGE,
+      "When the certificate expires, seconds since the epoch. The use is server, peer, client"
+          + " (etcd-probe's own) or ca (the CA that is due first).",
+      "member",
+      "use"),
+  CERTIFICATE_OVERDUE(
+      "etcd_probe_certificate_overdue_timestamp_seconds",
+      GAUGE,
+      "When its renewal is overdue, seconds since the epoch: 30 days before it expires, or a tenth"
+          + " of its lifetime if that is shorter.",
+      "member",
+      "use"),
   MEMBER_CAN_STOP(
       "etcd_probe_member_can_stop",
       GAUGE,

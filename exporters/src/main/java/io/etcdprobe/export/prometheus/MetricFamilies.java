@@ -29,9 +29,15 @@ final class MetricFamilies {
     put(metric, value, List.of(labels));
   }
 
+  /** Puts a series unless its value is unknown. Labels at the end may be left out. */
   void put(MetricCatalog metric, @Nullable Number value, List<String> labels) {
     if (value != null && Double.isFinite(value.doubleValue())) {
-      add(metric, metric.metric(), metric.labels(), labels, value.doubleValue());
+      add(
+          metric,
+          metric.metric(),
+          metric.labels().subList(0, labels.size()),
+          labels,
+          value.doubleValue());
     }
   }
 

@@ -3,11 +3,13 @@ package io.etcdprobe.export.prometheus;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a report into series. */
@@ -57,23 +59,45 @@ record ReportSeries(MetricFamilies families, SidecarReport report) {
   }
 
   private void host(HostReading host) {
-    families.put(MetricCatalog.VOLUME_SIZE, host.volume().sizeBytes());
-    families.put(MetricCatalog.VOLUME_FREE, host.volume().freeBytes());
-    families.put(MetricCatalog.VOLUME_FREE_INODES, host.volume().freeInodes());
-    families.putFlag(MetricCatalog.VOLUME_READ_ONLY, host.volume().readOnly());
+    volume(host.volume());
+    Map<String, HostReading.Device> devices = new LinkedHashMap<>();
+    Stream.ofNullable(host.device()).forEach(device -> devices.put(device.name(), device));
+    MemberVolumes own = host.memberVolumes();
+    if (own != null) {
+      storage("data", own.data(), devices);
+      Stream.ofNullable(own.wal()).forEach(wal -> storage("wal", wal, devices));
+    }
+    devices.values().forEach(this::device);
     families.putSeconds(MetricCatalog.HOST_PRESSURE, host.pressure().cpuNanos(), "cpu");
     families.putSeconds(MetricCatalog.HOST_PRESSURE, host.pressure().ioNanos(), "io");
     families.putSeconds(MetricCatalog.HOST_PRESSURE, host.pressure().memoryNanos(), "memory");
     families.putSeconds(MetricCatalog.HOST_STEAL, host.stealNanos());
-    HostReading.Device device = host.device();
-    if (device != null) {
-      String name = LabelText.of(device.name());
-      families.put(MetricCatalog.DEVICE_FLUSHES, device.flushes(), name);
-      families.putSeconds(MetricCatalog.DEVICE_FLUSH_SECONDS, device.flushNanos(), name);
-      families.put(MetricCatalog.DEVICE_WRITES, device.writes(), name);
-      families.putSeconds(MetricCatalog.DEVICE_WRITE_SECONDS, device.writeNanos(), name);
-      families.putSeconds(MetricCatalog.DEVICE_BUSY_SECONDS, device.busyNanos(), name);
+  }
+
+  /** Puts a volume of the member unless it is the probe's, and adds its device to the map. */
+  private void storage(
+      String name, MemberVolumes.Storage storage, Map<String, HostReading.Device> devices) {
+    if (!storage.probed()) {
+      volume(storage.volume(), name);
+      Stream.ofNullable(storage.device())
+          .forEach(device -> devices.putIfAbsent(device.name(), device));
     }
+  }
+
+  private void volume(HostReading.Volume volume, String... labels) {
+    families.put(MetricCatalog.VOLUME_SIZE, volume.sizeBytes(), labels);
+    families.put(MetricCatalog.VOLUME_FREE, volume.freeBytes(), labels);
+    families.put(MetricCatalog.VOLUME_FREE_INODES, volume.freeInodes(), labels);
+    families.putFlag(MetricCatalog.VOLUME_READ_ONLY, volume.readOnly(), labels);
+  }
+
+  private void device(HostReading.Device device) {
+    String name = LabelText.of(device.name());
+    families.put(MetricCatalog.DEVICE_FLUSHES, device.flushes(), name);
+    families.putSeconds(MetricCatalog.DEVICE_FLUSH_SECONDS, device.flushNanos(), name);
+    families.put(MetricCatalog.DEVICE_WRITES, device.writes(), name);
+    families.putSeconds(MetricCatalog.DEVICE_WRITE_SECONDS, device.writeNanos(), name);
+    families.putSeconds(MetricCatalog.DEVICE_BUSY_SECONDS, device.busyNanos(), name);
   }
 
   private void peer(String name, PeersReport.Peer peer) {

@@ -4,6 +4,7 @@ import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -13,6 +14,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchReport.Cluster;
 import io.etcdprobe.core.finding.WatchStatus;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +53,7 @@ final class WatchSeries {
     report.findings().forEach(this::contributors);
     cluster(Integer.MAX_VALUE);
     members.forEach(this::member);
+    certificates(Integer.MAX_VALUE);
     canStop();
   }
 
@@ -70,7 +73,23 @@ final class WatchSeries {
     members.entrySet().stream()
         .limit(MEMBERS)
         .forEach(member -> member(member.getKey(), member.getValue()));
+    certificates(2 * MEMBERS + 2);
     canStop();
+  }
+
+  /** Of two certificates with the same labels, the one that expires first counts. */
+  private void certificates(int most) {
+    Map<List<String>, CertificateExpiry> first = new LinkedHashMap<>();
+    report.certificates().stream()
+        .sorted(Comparator.comparing(CertificateExpiry::expires))
+        .limit(most)
+        .forEach(each ->
+            first.putIfAbsent(
+                List.of(LabelText.of(each.member()), LabelText.of(each.use())), each));
+    first.forEach((labels, each) -> {
+      families.put(MetricCatalog.CERTIFICATE_EXPIRY, each.expires().getEpochSecond(), labels);
+      families.put(MetricCatalog.CERTIFICATE_OVERDUE, each.overdue().getEpochSecond(), labels);
+    });
   }
 
   private void canStop() {

@@ -52,9 +52,8 @@ class CauseEverywhereTest {
           Cause.SLOW_REQUESTS,
           // Needs members with addresses of their own; PeersIT plays it.
           Cause.NETWORK_MTU,
-          // StopTruthIT cuts single links and restores members from different snapshots.
+          // StopTruthIT cuts single links.
           Cause.PEER_LINK_DOWN,
-          Cause.DATA_DIVERGED,
           // Needs a member with a clock of its own.
           Cause.CLOCK);
 

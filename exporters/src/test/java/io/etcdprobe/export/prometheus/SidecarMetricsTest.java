@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +46,13 @@ class SidecarMetricsTest {
     metrics.observe(SidecarReports.sample(20_000, 400_000, StallOrigin.DISK));
     SidecarReport partly = SidecarReports.partly();
     List<Finding> findings = SidecarReports.named("m1").watch().findings();
-    metrics.update(SidecarReports.with(partly, partly.watch().withFindings(findings)));
+    WatchReport watch =
+        RecordBuilder.from(partly.watch().withFindings(findings))
+            .with(
+                "certificates",
+                List.of(new CertificateExpiry("m1", "peer", Instant.EPOCH, Instant.EPOCH)))
+            .build();
+    metrics.update(withDataVolume(SidecarReports.with(partly, watch)));
 
     Scrape scrape = Scrape.of(metrics);
 
@@ -60,15 +72,45 @@ class SidecarMetricsTest {
             .map(line -> line.replaceAll("=\"[^\"]*\"", "").replaceAll(" .*", ""))
             .map(line -> line.replaceAll("_(count|sum)$", "").replace(",}", "}"))
             .collect(Collectors.toSet());
+    Stream<String> withoutVolume =
+        ofOneCluster()
+            .filter(metric -> metric.labels().contains("volume"))
+            .map(MetricCatalog::metric);
+    Stream<String> withAllLabels =
+        ofOneCluster()
+            .map(metric ->
+                metric.metric()
+                    + (metric.labels().isEmpty()
+                        ? ""
+                        : "{" + String.join(",", metric.labels()) + "}"));
     assertThat(labelled)
-        .isEqualTo(
-            ofOneCluster()
-                .map(metric ->
-                    metric.metric()
-                        + (metric.labels().isEmpty()
-                            ? ""
-                            : "{" + String.join(",", metric.labels()) + "}"))
-                .collect(Collectors.toSet()));
+        .isEqualTo(Stream.concat(withAllLabels, withoutVolume).collect(Collectors.toSet()));
+  }
+
+  /** Returns the report of a member whose WAL is on the probe's volume, and its database is not. */
+  private static SidecarReport withDataVolume(SidecarReport report) {
+    HostReading host = SidecarReports.host();
+    MemberVolumes volumes =
+        new MemberVolumes(
+            new MemberVolumes.Storage(
+                new HostReading.Volume(900, 10, 5L, false, List.of()),
+                new HostReading.Device("sdb", 7, 0, 0, null, null, 0),
+                false),
+            new MemberVolumes.Storage(host.volume(), host.device(), true));
+    return RecordBuilder.from(report).with("host", host.with(volumes)).build();
+  }
+
+  @Test
+  void exportsBothVolumesOfAMemberWithASeparateWal() throws IOException {
+    metrics.update(withDataVolume(SidecarReports.healthy()));
+
+    assertThat(Scrape.of(metrics).series())
+        .filteredOn(line -> line.matches("etcd_probe_(volume_free_bytes|device_writes_total).*"))
+        .containsExactlyInAnyOrder(
+            "etcd_probe_volume_free_bytes 6.1E10",
+            "etcd_probe_volume_free_bytes{volume=\"data\",} 10.0",
+            "etcd_probe_device_writes_total{device=\"nvme0n1\",} 1.24E7",
+            "etcd_probe_device_writes_total{device=\"sdb\",} 7.0");
   }
 
   @Test

@@ -137,6 +137,15 @@ public enum Cause implements Keyed {
       "data differs between members",
       "compare the members with etcdctl endpoint hashkv --cluster, save a snapshot of each, then"
           + " replace the member that differs"),
+  /** A certificate has expired, or its renewal is overdue. */
+  CERTIFICATE_EXPIRY(
+      "certificate expiry",
+      "renew the certificate; on a kubeadm node, sudo kubeadm certs check-expiration lists them"),
+  /** Members run with different quotas, timings or versions. */
+  SETTINGS_DIFFER(
+      "settings differ between members",
+      "give all members the same version and flags, and restart one at a time when etcd-probe"
+          + " can-stop allows it"),
   /** An alarm is raised. */
   ALARM(
       "alarm",
@@ -272,7 +281,10 @@ public enum Cause implements Keyed {
 
   /** Returns whether it lasts until an operator changes the setup, however often it is measured. */
   public boolean permanent() {
-    return this == VERSION_DEFECT || this == NOT_COMPACTED;
+    return this == VERSION_DEFECT
+        || this == NOT_COMPACTED
+        || this == CERTIFICATE_EXPIRY
+        || this == SETTINGS_DIFFER;
   }
 
   /** The cause of this {@linkplain #key name}; empty if there is none. */

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.finding;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.watch.member.ApiServer;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     same finding
  * @param peers the member's connections to its peers; null elsewhere than on a member's machine
  * @param availability what matters if a member is to be stopped: see etcd-probe can-stop
+ * @param certificates the certificates that could be read
  */
 public record WatchReport(
     Instant time,
@@ -30,7 +33,8 @@ public record WatchReport(
     List<UnwatchedMember> unwatched,
     List<Finding> findings,
     @Nullable PeersReport peers,
-    @Nullable ClusterAvailability availability) {
+    @Nullable ClusterAvailability availability,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates) {
 
   /**
    * The cluster as a whole.
@@ -95,6 +99,20 @@ public record WatchReport(
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
     findings = List.copyOf(findings);
+    certificates = List.copyOf(certificates);
+  }
+
+  /** Creates the report of a cluster without certificates. */
+  public WatchReport(
+      Instant time,
+      WatchStatus status,
+      Cluster cluster,
+      List<MemberReport> members,
+      List<UnwatchedMember> unwatched,
+      List<Finding> findings,
+      @Nullable PeersReport peers,
+      @Nullable ClusterAvailability availability) {
+    this(time, status, cluster, members, unwatched, findings, peers, availability, List.of());
   }
 
   private WatchReport with(
@@ -104,7 +122,7 @@ public record WatchReport(
       WatchStatus itsStatus,
       @Nullable PeersReport connections) {
     return new WatchReport(
-        time, itsStatus, cluster, itsMembers, others, its, connections, availability);
+        time, itsStatus, cluster, itsMembers, others, its, connections, availability, certificates);
   }
 
   /** The same with the connections of the member on this machine. */
@@ -119,7 +137,8 @@ public record WatchReport(
 
   /** Returns the same report with other facts for stopping a member. */
   public WatchReport withAvailability(ClusterAvailability facts) {
-    return new WatchReport(time, status, cluster, members, unwatched, findings, peers, facts);
+    return new WatchReport(
+        time, status, cluster, members, unwatched, findings, peers, facts, certificates);
   }
 
   /** The report of a cluster of which nothing is known. */
@@ -156,7 +175,8 @@ public record WatchReport(
         unwatched,
         findings,
         peers,
-        availability);
+        availability,
+        certificates);
   }
 
   /**

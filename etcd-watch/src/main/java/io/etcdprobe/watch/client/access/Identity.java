@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.pem.PemText;
+import io.etcdprobe.core.watch.member.Certificate;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -39,6 +40,8 @@ public final class Identity {
   private final @Nullable String serverName;
   private final @Nullable KeyManager own;
   private final @Nullable Instant end;
+  private final List<X509Certificate> authorities;
+  private final List<Certificate> ownPath;
 
   // Null until a connection needs it: the CAs that the JDK trusts take a megabyte.
   private @Nullable X509ExtendedTrustManager trusted;
@@ -49,20 +52,26 @@ public final class Identity {
     this.serverName = null;
     this.own = null;
     this.end = null;
+    this.authorities = List.of();
+    this.ownPath = List.of();
   }
 
   private Identity(AccessFiles files, @Nullable String serverName) throws AccessException {
     this.serverName = serverName;
-    if (files.trustedCa() != null) {
-      trusted = trusting(store(certificates(new PemFile(files.trustedCa()))));
+    authorities =
+        files.trustedCa() == null ? List.of() : certificates(new PemFile(files.trustedCa()));
+    if (!authorities.isEmpty()) {
+      trusted = trusting(store(authorities));
     }
     if (files.certificate() != null && files.key() != null) {
       X509Certificate[] chain = chain(new PemFile(files.certificate()));
       own = new ClientKeyManager(new PemFile(files.key()).key(chain[0]), chain);
       end = chain[0].getNotAfter().toInstant();
+      ownPath = CertificatePaths.of(List.of(chain), authorities);
     } else {
       own = null;
       end = null;
+      ownPath = List.of();
     }
   }
 
@@ -77,6 +86,16 @@ public final class Identity {
   /** When the client certificate expires; null without one. */
   @Nullable Instant end() {
     return end;
+  }
+
+  /** Returns the client certificate followed by its CAs; empty if there is none. */
+  public List<Certificate> ownPath() {
+    return ownPath;
+  }
+
+  /** Returns the first of the presented certificates, followed by the CAs on which it depends. */
+  public List<Certificate> path(List<X509Certificate> presented) {
+    return CertificatePaths.of(presented, authorities);
   }
 
   /** TLS for HTTP. */

@@ -50,6 +50,11 @@ import java.util.function.Function;
  */
 public final class MemberGrpc implements AutoCloseable {
 
+  /**
+   * A hash takes as long as reading the whole database, and etcd finishes it even if we give up.
+   */
+  private static final long HASH_TIMEOUT_NANOS = 60_000_000_000L;
+
   private final KeptChannel kept;
   private final AuthToken login;
   private final GrpcFault fault;
@@ -147,7 +152,8 @@ public final class MemberGrpc implements AutoCloseable {
     return call(
         MaintenanceGrpc.getHashKVMethod(),
         HashKVRequest.newBuilder().setRevision(revision).build(),
-        answer -> new DataHash(revision, answer.getCompactRevision(), answer.getHash()));
+        answer -> new DataHash(revision, answer.getCompactRevision(), answer.getHash()),
+        Math.max(timeout.toNanos(), HASH_TIMEOUT_NANOS));
   }
 
   /** Reads a key, which may be missing, and returns the store's revision. Needs a quorum. */
@@ -180,8 +186,13 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   <Q, A, T> ReadResult<T> call(MethodDescriptor<Q, A> method, Q message, Function<A, T> reading) {
+    return call(method, message, reading, timeout.toNanos());
+  }
+
+  private <Q, A, T> ReadResult<T> call(
+      MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos) {
     long start = System.nanoTime();
-    Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);
     KeptChannel.Line line = kept.line();
     try {
       UnaryCall<A> call = answer(line.channel(), method, message, deadline);

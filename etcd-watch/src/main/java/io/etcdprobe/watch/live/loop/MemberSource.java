@@ -3,12 +3,13 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.ApiServerKeys;
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.HealthReading;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
@@ -62,8 +63,11 @@ public interface MemberSource extends AutoCloseable {
   /** Reads the keys of the Kubernetes API servers. The member responds without its peers. */
   ReadResult<ApiServerKeys> apiServers();
 
-  /** Reads the certificate at the peer URL of any member. */
-  ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException;
+  /** Reads the certificate at an https URL of any member, followed by its CAs. */
+  ReadResult<List<Certificate>> certificates(String url) throws InterruptedException;
+
+  /** Returns the client certificate that is in use, without a request; null if there is none. */
+  @Nullable CertificateChain clientCertificate();
 
   /** Its start options, if it runs on this machine and they are readable; else null. */
   @Nullable FlagsReading start();

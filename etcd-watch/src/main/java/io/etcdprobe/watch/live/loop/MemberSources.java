@@ -8,8 +8,8 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
-import io.etcdprobe.watch.client.http.PeerCertificates;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class MemberSources implements AutoCloseable {
         this::http,
         credentials,
         transport.parser(),
-        new PeerCertificates(credentials, timeout));
+        new CertificateReader(credentials, timeout));
   }
 
   /**

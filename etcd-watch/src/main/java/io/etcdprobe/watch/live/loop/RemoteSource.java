@@ -2,14 +2,16 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.ApiServerKeys;
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.HealthReading;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
-import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
@@ -19,8 +21,8 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KubernetesKeys;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
-import io.etcdprobe.watch.client.http.PeerCertificates;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.client.start.StartSettings;
@@ -50,7 +52,7 @@ final class RemoteSource implements MemberSource {
   private final Function<URI, MemberHttp> http;
   private final Credentials credentials;
   private final MetricsParser parser;
-  private final PeerCertificates certificates;
+  private final CertificateReader certificates;
 
   /** The separate address of HTTP, given or found; null if HTTP is at the client URL. */
   private volatile @Nullable MemberHttp apart;
@@ -80,7 +82,7 @@ final class RemoteSource implements MemberSource {
       Function<URI, MemberHttp> http,
       Credentials credentials,
       MetricsParser parser,
-      PeerCertificates certificates) {
+      CertificateReader certificates) {
     this.clock = clock;
     this.optionsReadAt = clock.nanoTime() - OPTIONS_VALID_NANOS;
     this.grpc = grpc;
@@ -296,8 +298,17 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<PeerCertificate> peerCertificate(String peerUrl) throws InterruptedException {
-    return send(() -> certificates.read(peerUrl));
+  public ReadResult<List<Certificate>> certificates(String url) throws InterruptedException {
+    return send(() -> certificates.read(url));
+  }
+
+  @Override
+  public @Nullable CertificateChain clientCertificate() {
+    List<Certificate> path = credentials.identity().ownPath();
+    String file = String.valueOf(credentials.access().certificate());
+    return path.isEmpty()
+        ? null
+        : new CertificateChain(CertificateChain.Use.CLIENT, Finding.CLUSTER, file, path);
   }
 
   @Override

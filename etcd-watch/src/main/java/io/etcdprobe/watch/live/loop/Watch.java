@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -55,6 +57,8 @@ public final class Watch implements AutoCloseable {
   private final Inspector inspector;
   private final KubernetesSampler kubernetes;
   private final RevisionTracker revisions = new RevisionTracker();
+  private final CertificateSampler certificates;
+  private final DataSampler data;
   private final long began;
   private volatile MemberTiming timing;
 
@@ -103,6 +107,8 @@ public final class Watch implements AutoCloseable {
     }
     this.members =
         new ClusterMembers(options, leaders, endpoint -> sample(endpoint, sources.apply(endpoint)));
+    this.certificates = new CertificateSampler(clock, members);
+    this.data = new DataSampler(clock, options.canary().key());
   }
 
   private MemberSampler sample(URI endpoint, MemberSource source) {
@@ -266,6 +272,8 @@ public final class Watch implements AutoCloseable {
         && !judge.tracker().suspects(began + length.toNanos())
         && judge.tracker().lately().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
+        && !certificates.busy()
+        && !data.busy()
         && SettledVerdict.is(
             judged.facts(), options.canary().written(), options.interval().toNanos());
   }
@@ -300,8 +308,13 @@ public final class Watch implements AutoCloseable {
       keys.look(judge.tracker().causes(), follower(window));
       findings = keys.addTo(findings, wall);
     }
+    Map<String, MemberSource> responding = members.responding();
+    boolean onDemand = quiet.inspecting(now);
+    data.refresh(
+        window, responding, judge.tracker().causes().contains(Cause.DATA_DIVERGED), onDemand);
     Inspection inspection =
-        inspector.update(window, members.listed(), members.responding(), quiet.inspecting(now));
+        inspector.update(
+            members.listed(), responding, certificates.ofPeers(), data.hashing(), onDemand);
     return local.completed(
         ClusterReport.of(
             readings,
@@ -345,7 +358,9 @@ public final class Watch implements AutoCloseable {
             .toList(),
         wallClock.look(now, 1_000_000 * wall.toEpochMilli()),
         apiServers,
-        revisions.update(windows, membership, apiServers, !alarms.isEmpty(), now));
+        revisions.update(windows, membership, apiServers, !alarms.isEmpty(), now),
+        certificates.update(wall, quiet.inspecting(now)),
+        data.latest());
   }
 
   private MemberWindow window(WatchedMember member, long now) {
@@ -380,6 +395,8 @@ public final class Watch implements AutoCloseable {
     }
     inspector.close();
     kubernetes.close();
+    certificates.close();
+    data.close();
     members.samplers().forEach(MemberSampler::close);
     if (keys != null) {
       keys.close();

@@ -139,15 +139,17 @@ public final class QuietPeriod {
   }
 
   /**
-   * Ends the quiet period for a finding above {@link Severity#INFO}. For any new finding, too, if
-   * no other cluster needs attention.
+   * Ends the quiet period for a critical finding, and for a warning that is not permanent. For any
+   * new finding, too, if no other cluster needs attention.
    */
   public void found(List<Finding> findings) {
     Set<String> now = new HashSet<>();
     Severity worst = Severity.INFO;
     for (Finding finding : findings) {
       now.add(finding.member() + " " + finding.cause() + " " + finding.severity());
-      worst = finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
+      // A warning about the setup can last for weeks, and more readings add nothing to it.
+      boolean urgent = !finding.cause().permanent() || finding.severity() == Severity.CRITICAL;
+      worst = urgent && finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
     }
     nothingFound = findings.stream().allMatch(finding -> finding.cause().permanent());
     Set<String> before = known.getAndSet(now);

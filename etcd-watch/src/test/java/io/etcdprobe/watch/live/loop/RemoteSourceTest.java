@@ -10,8 +10,8 @@ import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.GrpcThreads;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
-import io.etcdprobe.watch.client.http.PeerCertificates;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.IOException;
@@ -71,7 +71,7 @@ class RemoteSourceTest {
         http -> new MemberHttp(credentials::sslContext, http, PATIENCE),
         credentials,
         new MetricsParser(Set.of(HAS_LEADER)),
-        new PeerCertificates(credentials, PATIENCE));
+        new CertificateReader(credentials, PATIENCE));
   }
 
   private static URI at(HttpServer server) {

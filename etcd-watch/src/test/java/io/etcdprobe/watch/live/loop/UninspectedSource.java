@@ -2,12 +2,15 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.watch.member.ApiServerKeys;
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.DataHash;
-import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.V2Store;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A member source for tests that are not about inspections, whose requests it refuses. */
 interface UninspectedSource extends MemberSource {
@@ -37,7 +40,12 @@ interface UninspectedSource extends MemberSource {
   }
 
   @Override
-  default ReadResult<PeerCertificate> peerCertificate(String peerUrl) {
+  default ReadResult<List<Certificate>> certificates(String url) {
     return refused();
+  }
+
+  @Override
+  default @Nullable CertificateChain clientCertificate() {
+    return null;
   }
 }

@@ -373,9 +373,9 @@ class WatchByScriptTest {
   @CsvSource({"0, 2.4, 81", "60, 2.4, 81", "0, 1.3, 150", "60, 1.3, 150", "60, 0.4, 487"})
   void shouldWarnOfAKeyThatFloodsLongBeforeTheQuotaIsReached(
       int quietSeconds, double megabytesPerSecond, int lastsSeconds) {
+    members.values().forEach(member -> member.quotaBytes = 200e6);
     seconds(quietSeconds);
     for (ScriptedMember member : members.values()) {
-      member.quotaBytes = 200e6;
       member.grow(megabytesPerSecond * 1e6);
     }
     int seen = 0;

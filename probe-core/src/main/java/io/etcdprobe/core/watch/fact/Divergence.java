@@ -4,10 +4,10 @@ import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.RevisionRead;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +19,21 @@ public final class Divergence {
 
   private Divergence() {}
 
-  /** Returns the other members whose revision proves that their data differs from this one's. */
-  public static List<MemberWindow> byRevision(MemberWindow member, ClusterWindow cluster) {
+  /** Returns the other members whose data is proven to differ from this one's. */
+  public static List<MemberWindow> of(MemberWindow member, ClusterWindow cluster) {
     return cluster.members().stream()
         .filter(other -> !other.is(member))
-        .filter(other -> behind(member, other, cluster) || behind(other, member, cluster))
+        .filter(other -> byRevision(member, other, cluster) || byHash(member, other, cluster))
         .toList();
+  }
+
+  /** Returns whether the revisions of two members prove that their data differs. */
+  public static boolean byRevision(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
+    List<RevisionRead> series = cluster.comparison().revisions();
+    return behind(one, other, cluster)
+        || behind(other, one, cluster)
+        || behind(one.id(), other.id(), series)
+        || behind(other.id(), one.id(), series);
   }
 
   /**
@@ -47,6 +56,23 @@ public final class Divergence {
         && revision(before) <= revision(after);
   }
 
+  /** Applies the same proof to a series of reads without pauses. */
+  private static boolean behind(String member, String other, List<RevisionRead> series) {
+    long before = 0;
+    boolean less = false;
+    for (RevisionRead read : series) {
+      if (read.memberId().equals(member)) {
+        less = read.revision() < before;
+      } else if (read.memberId().equals(other)) {
+        if (less) {
+          return before <= read.revision();
+        }
+        before = read.revision();
+      }
+    }
+    return false;
+  }
+
   private static @Nullable ReadResult<Long> latestBefore(
       List<ReadResult<Long>> reads, long nanos, ClusterWindow cluster) {
     for (ReadResult<Long> read : reads.reversed()) {
@@ -62,23 +88,17 @@ public final class Divergence {
   }
 
   /**
-   * Returns the other members whose hash of the same revisions differs. Members of different minor
-   * versions are not compared, because compaction may keep different revisions.
+   * Returns whether two members have different hashes of the same revisions. Members of different
+   * minor versions are not compared, because compaction may keep different revisions.
    */
-  public static List<MemberWindow> byHash(
-      MemberWindow member, ClusterWindow cluster, Map<String, DataHash> hashes) {
-    DataHash own = hashes.get(member.id());
-    String series = EtcdVersion.seriesOf(member.version());
-    return cluster.members().stream()
-        .filter(other -> EtcdVersion.seriesOf(other.version()).equals(series))
-        .filter(other -> own != null && differ(own, hashes.get(other.id())))
-        .toList();
-  }
-
-  private static boolean differ(DataHash one, @Nullable DataHash other) {
-    return other != null
-        && one.revision() == other.revision()
-        && one.compactRevision() == other.compactRevision()
-        && one.hash() != other.hash();
+  private static boolean byHash(MemberWindow member, MemberWindow other, ClusterWindow cluster) {
+    DataHash own = cluster.comparison().hashes().get(member.id());
+    DataHash theirs = cluster.comparison().hashes().get(other.id());
+    return own != null
+        && theirs != null
+        && own.revision() == theirs.revision()
+        && own.compactRevision() == theirs.compactRevision()
+        && own.hash() != theirs.hash()
+        && EtcdVersion.seriesOf(member.version()).equals(EtcdVersion.seriesOf(other.version()));
   }
 }

@@ -205,12 +205,7 @@ public final class AvailabilityFacts {
   }
 
   private List<String> differsFrom(MemberWindow member) {
-    return Stream.concat(
-            Divergence.byRevision(member, window).stream(),
-            Divergence.byHash(member, window, inspection.hashes()).stream())
-        .map(MemberWindow::id)
-        .distinct()
-        .toList();
+    return Divergence.of(member, window).stream().map(MemberWindow::id).toList();
   }
 
   private boolean quotaTooSmall(MemberWindow member) {

@@ -1,11 +1,14 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
@@ -81,7 +84,25 @@ public final class ClusterReport {
         readings.unwatched(),
         findings,
         null,
-        availability);
+        availability,
+        certificates(window.certificates()));
+  }
+
+  /** Returns the expiry of each certificate, and of the CA that is due first. */
+  private static List<CertificateExpiry> certificates(List<CertificateChain> chains) {
+    List<CertificateExpiry> all = new ArrayList<>();
+    for (CertificateChain chain : chains) {
+      all.add(expiry(chain.member(), chain.use().key(), chain.certificates().getFirst()));
+    }
+    chains.stream()
+        .flatMap(chain -> chain.certificates().stream().skip(1))
+        .min(Comparator.comparing(Certificate::overdueAt))
+        .ifPresent(authority -> all.add(expiry(Finding.CLUSTER, "ca", authority)));
+    return all;
+  }
+
+  private static CertificateExpiry expiry(String member, String use, Certificate certificate) {
+    return new CertificateExpiry(member, use, certificate.overdueAt(), certificate.notAfter());
   }
 
   /** The leader's name, also if only its followers answer. */

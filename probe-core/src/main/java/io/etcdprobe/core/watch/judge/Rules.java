@@ -26,6 +26,8 @@ import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
 import io.etcdprobe.core.watch.rule.raft.MembershipRule;
 import io.etcdprobe.core.watch.rule.raft.RaftRule;
 import io.etcdprobe.core.watch.rule.raft.ServingRule;
+import io.etcdprobe.core.watch.rule.setup.CertificateRule;
+import io.etcdprobe.core.watch.rule.setup.SettingsRule;
 import java.util.List;
 
 /** All rules. Their order does not matter. */
@@ -57,6 +59,8 @@ public final class Rules {
           new DivergenceRule(),
           new LoadRule(),
           new ClockRule(),
+          new CertificateRule(),
+          new SettingsRule(),
           new VersionRule());
 
   private Rules() {}

@@ -1,6 +1,8 @@
 package io.etcdprobe.core.watch.member;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The validity period of the certificate chain that a member presents to its peers.
@@ -9,4 +11,17 @@ import java.time.Instant;
  * @param notAfter when the first certificate of the chain expires, UTC
  * @param verified whether peers check the dates. They do not with --peer-auto-tls
  */
-public record PeerCertificate(Instant notBefore, Instant notAfter, boolean verified) {}
+public record PeerCertificate(Instant notBefore, Instant notAfter, boolean verified) {
+
+  /** Returns the validity period of a certificate and its CAs. The list must not be empty. */
+  public static PeerCertificate of(List<Certificate> chain) {
+    // With --peer-auto-tls, etcd signs its own certificate (transport/listener.go, SelfCert).
+    Certificate own = chain.getFirst();
+    boolean automatic =
+        chain.size() == 1 && own.subject().equals("O=etcd") && own.issuer().equals("O=etcd");
+    return new PeerCertificate(
+        Collections.max(chain.stream().map(Certificate::notBefore).toList()),
+        Collections.min(chain.stream().map(Certificate::notAfter).toList()),
+        !automatic);
+  }
+}

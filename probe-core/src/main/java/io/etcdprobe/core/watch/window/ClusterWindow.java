@@ -3,12 +3,14 @@ package io.etcdprobe.core.watch.window;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.RaftReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param clockStepNanos how far the prober's wall clock jumped lately, 0 if it did not
  * @param kubernetes what was read about API servers; null before the first result
  * @param revisionDrop the latest time that the revision went back; null if it never did
+ * @param certificates the certificates that could be read
+ * @param comparison the readings that compare the members' data
  */
 public record ClusterWindow(
     long nowNanos,
@@ -39,7 +43,9 @@ public record ClusterWindow(
     List<ProbeDelay> probeDelays,
     long clockStepNanos,
     @Nullable KubernetesReadings kubernetes,
-    @Nullable RevisionDrop revisionDrop) {
+    @Nullable RevisionDrop revisionDrop,
+    List<CertificateChain> certificates,
+    DataComparison comparison) {
 
   /** Whether another member could take the leadership from a leader. */
   public enum OtherVoters {
@@ -55,6 +61,9 @@ public record ClusterWindow(
   public ClusterWindow {
     members = List.copyOf(members);
     alarms = List.copyOf(alarms);
+    certificates = List.copyOf(certificates);
+    // Older traces lack it.
+    comparison = Objects.requireNonNullElse(comparison, DataComparison.NONE);
     probeDelays = List.copyOf(probeDelays);
     leaderChangesNanos = List.copyOf(leaderChangesNanos);
   }

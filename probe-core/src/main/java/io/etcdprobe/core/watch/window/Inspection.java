@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
 import io.etcdprobe.core.canstop.StopHold;
-import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.V2Store;
@@ -15,24 +14,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificates of the members whose peer URL is https
  * @param v2Stores what the v2 API of each watched member shows
- * @param hashes of the members' data; empty unless they were requested in the last two minutes
- * @param hashing whether hashes are being computed
+ * @param hashing whether hashes of the members' data are being computed
  * @param hold the latest on-demand read of the hold; null if there is no recent one
  */
 public record Inspection(
     Map<String, ReadResult<PeerCertificate>> certificates,
     Map<String, ReadResult<V2Store>> v2Stores,
-    Map<String, DataHash> hashes,
     boolean hashing,
     @Nullable ReadResult<Optional<StopHold>> hold) {
 
   /** No readings. */
-  public static final Inspection NONE = new Inspection(Map.of(), Map.of(), Map.of(), false, null);
+  public static final Inspection NONE = new Inspection(Map.of(), Map.of(), false, null);
 
   /** Copies the maps. */
   public Inspection {
     certificates = Map.copyOf(certificates);
     v2Stores = Map.copyOf(v2Stores);
-    hashes = Map.copyOf(hashes);
   }
 }

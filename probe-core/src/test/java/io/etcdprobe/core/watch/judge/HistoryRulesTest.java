@@ -4,14 +4,26 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.RevisionRead;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.DataComparison;
+import io.etcdprobe.testing.RecordBuilder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules about the members' revisions: data that differs, and a history without compaction. */
 class HistoryRulesTest {
+
+  private static final List<String> IDS =
+      Stream.of(leader(), follower("m2"), follower("m3")).map(it -> it.window().id()).toList();
 
   private static List<String> found(Samples... members) {
     return Samples.judge(Samples.cluster(members)).stream()
@@ -31,8 +43,56 @@ class HistoryRulesTest {
     }
   }
 
+  /** Judges three members whose regular reads all return the same revision. */
+  private static List<String> found(DataComparison comparison) {
+    ClusterWindow cluster =
+        Samples.cluster(leader().healthy(4), follower("m2").healthy(4), follower("m3").healthy(4));
+    return Samples.judge(RecordBuilder.from(cluster).with("comparison", comparison).build())
+        .stream()
+        .map(each -> each.member() + " " + each.cause().key())
+        .toList();
+  }
+
+  private static DataComparison hashes(int... hashes) {
+    Map<String, DataHash> byId = new HashMap<>();
+    for (int i = 0; i < hashes.length; i++) {
+      byId.put(IDS.get(i), new DataHash(1, -1, hashes[i]));
+    }
+    return new DataComparison(List.of(), byId);
+  }
+
+  private static DataComparison series(long... revisions) {
+    return new DataComparison(
+        IntStream.range(0, revisions.length)
+            .mapToObj(i -> new RevisionRead(IDS.get(i % 3), revisions[i]))
+            .toList(),
+        Map.of());
+  }
+
+  @Test
+  void namesAMemberByItsHashOnlyIfTheOthersAgree() {
+    assertThat(found(hashes(7, 7, 7))).isEmpty();
+    assertThat(found(hashes(6, 7, 7))).containsExactly("m1 data-diverged");
+    assertThat(found(hashes(6, 7, 8))).containsExactly("cluster data-diverged");
+    assertThat(found(hashes(6, 7))).containsExactly("cluster data-diverged");
+  }
+
+  @Test
+  void findsOneMissingRevisionInASeriesOfReads() {
+    assertThat(found(series(10, 10, 9, 11, 11, 10))).containsExactly("m3 data-diverged");
+    assertThat(found(series(9, 10, 10, 9, 10, 10))).containsExactly("m1 data-diverged");
+    assertThat(found(series(10, 11, 12, 13, 14, 15))).as("writes").isEmpty();
+    assertThat(found(series(10, 10, 10, 2, 2, 2))).as("a restore").isEmpty();
+  }
+
   @Test
   void namesNoMemberWithoutAMajority() {
+    assertThat(
+            found(
+                leader().revision(43).healthy(4),
+                follower("m2").revision(20).healthy(4),
+                follower("m3").revision(2).healthy(4)))
+        .containsExactly("critical cluster data-diverged");
     assertThat(found(leader().revision(43).healthy(4), follower("m2").revision(2).healthy(4)))
         .containsExactly("critical cluster data-diverged");
   }

@@ -18,6 +18,7 @@ import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.DataComparison;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.Membership;
@@ -579,7 +580,9 @@ public final class Samples {
         List.of(),
         0,
         null,
-        null);
+        null,
+        List.of(),
+        DataComparison.NONE);
   }
 
   /** The same cluster, with a prober that stood still itself. */

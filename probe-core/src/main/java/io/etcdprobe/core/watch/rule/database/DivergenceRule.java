@@ -6,6 +6,8 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.DataHash;
+import io.etcdprobe.core.watch.member.RevisionRead;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -14,11 +16,12 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reports members that return different revisions ({@link Divergence}). It names a member only if
- * that one differs from a quorum.
+ * Reports members that hold different data ({@link Divergence}). It names a member only if that one
+ * differs from a quorum of voters that do not differ from each other.
  */
 public final class DivergenceRule implements Rule {
 
@@ -26,33 +29,90 @@ public final class DivergenceRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> outliers = new ArrayList<>();
-    List<Suspicion> unattributed = List.of();
+    List<MemberWindow> involved = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
-      List<MemberWindow> others = Divergence.byRevision(member, cluster);
-      if (others.stream().filter(other -> !other.learner()).count() >= cluster.quorum()) {
-        outliers.add(suspicion(member.name(), member, others));
+      List<MemberWindow> others = Divergence.of(member, cluster);
+      if (holdMajority(others, cluster)) {
+        outliers.add(outlier(member, others, cluster));
       } else if (!others.isEmpty()) {
-        unattributed = List.of(suspicion(Finding.CLUSTER, member, others));
+        involved.add(member);
       }
     }
-    return outliers.isEmpty() ? unattributed : outliers;
+    return outliers.isEmpty() && !involved.isEmpty()
+        ? List.of(withoutMajority(involved, cluster))
+        : outliers;
   }
 
-  private static Suspicion suspicion(String named, MemberWindow member, List<MemberWindow> others) {
-    return Suspicion.of(named, Cause.DATA_DIVERGED, Severity.CRITICAL)
+  private static boolean holdMajority(List<MemberWindow> members, ClusterWindow cluster) {
+    List<MemberWindow> voters = members.stream().filter(member -> !member.learner()).toList();
+    return voters.stream()
+        .map(voter -> Divergence.of(voter, cluster))
+        .map(differing ->
+            voters.stream().filter(each -> differing.stream().noneMatch(each::is)).count())
+        .anyMatch(agreeing -> agreeing >= cluster.quorum());
+  }
+
+  private static Suspicion outlier(
+      MemberWindow member, List<MemberWindow> others, ClusterWindow cluster) {
+    List<MemberWindow> all = new ArrayList<>(others);
+    all.addFirst(member);
+    return suspicion(member.name(), "its data differs from that of the majority", all, cluster)
+        .advice(
+            ("save its data in case it is the right copy (etcdctl --endpoints %s snapshot save"
+                    + " diverged.db), then run etcdctl member remove %s and add it again with an"
+                    + " empty data directory")
+                .formatted(member.endpoint(), member.id()));
+  }
+
+  private static Suspicion withoutMajority(List<MemberWindow> members, ClusterWindow cluster) {
+    return suspicion(
+            Finding.CLUSTER,
+            "members hold different data, and no majority is known to agree",
+            members,
+            cluster)
+        .advice(
+            "remove no member yet. Compare them with etcdctl endpoint hashkv --cluster, save a"
+                + " snapshot of each, and restore all members from the right one");
+  }
+
+  /** Shows the revisions if they prove a difference from the first member, else the hashes. */
+  private static Suspicion suspicion(
+      String named, String text, List<MemberWindow> members, ClusterWindow cluster) {
+    MemberWindow first = members.getFirst();
+    Suspicion suspicion = Suspicion.of(named, Cause.DATA_DIVERGED, Severity.CRITICAL);
+    DataHash hash = cluster.comparison().hashes().get(first.id());
+    if (hash == null
+        || members.stream().skip(1).allMatch(it -> Divergence.byRevision(first, it, cluster))) {
+      return suspicion
+          .text("%s (revisions: %s)".formatted(text, list(members, it -> revision(it, cluster))))
+          .evidence("revision", revision(first, cluster), "KV.Range")
+          .after(Thresholds.CONFIRM_NANOS);
+    }
+    return suspicion
         .text(
-            "%s is at revision %d and %s, so clients read different data depending on the member"
-                .formatted(
-                    member.name(),
-                    revision(member),
-                    others.stream()
-                        .map(other -> other.name() + " at " + revision(other))
-                        .collect(Collectors.joining(", "))))
-        .evidence("revision", revision(member), "KV.Range")
-        .after(Thresholds.CONFIRM_NANOS);
+            "%s (hashes at revision %d: %s)"
+                .formatted(text, hash.revision(), list(members, it -> hash(it, cluster))))
+        .evidence("revision", hash.revision(), "Maintenance.HashKV");
   }
 
-  private static long revision(MemberWindow member) {
-    return Objects.requireNonNullElse(Lookback.last(member.canary().linearizable()), 0L);
+  private static String list(List<MemberWindow> members, Function<MemberWindow, Object> value) {
+    return members.stream()
+        .map(member -> member.name() + " " + value.apply(member))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Prefers the series of reads, whose revisions are from nearly the same moment. */
+  private static long revision(MemberWindow member, ClusterWindow cluster) {
+    return cluster.comparison().revisions().reversed().stream()
+        .filter(read -> read.memberId().equals(member.id()))
+        .map(RevisionRead::revision)
+        .findFirst()
+        .orElse(Objects.requireNonNullElse(Lookback.last(member.canary().linearizable()), 0L));
+  }
+
+  /** Returns the hash as etcdctl prints it. */
+  private static String hash(MemberWindow member, ClusterWindow cluster) {
+    DataHash hash = cluster.comparison().hashes().get(member.id());
+    return hash == null ? "unknown" : Integer.toUnsignedString(hash.hash());
   }
 }

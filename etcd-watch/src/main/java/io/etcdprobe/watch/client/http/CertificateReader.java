@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.http;
 
 import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.Certificate;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
@@ -16,20 +16,20 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Reads the certificate at a member's peer URL with a TLS handshake, and sends nothing after it.
+ * Reads the certificate at a member's client or peer URL with a TLS handshake, and sends nothing
+ * after it.
  *
- * <p>The certificate is not verified, because peers may have their own CA, and only its dates are
- * used. The probe presents its client certificate. If the peer port does not accept that, etcd logs
- * one rejected connection, but its certificate has been read by then.
+ * <p>The certificate is not verified, because it may have expired, and peers may have their own CA.
+ * The probe presents its client certificate. If the peer port does not accept that, etcd logs one
+ * rejected connection, but its certificate has been read by then.
  */
-public final class PeerCertificates {
+public final class CertificateReader {
 
   private final Credentials credentials;
   private final Duration timeout;
@@ -37,22 +37,22 @@ public final class PeerCertificates {
   /**
    * @param timeout of the name lookup, and of the connection with its handshake
    */
-  public PeerCertificates(Credentials credentials, Duration timeout) {
+  public CertificateReader(Credentials credentials, Duration timeout) {
     this.credentials = credentials;
     this.timeout = timeout;
   }
 
   /**
-   * Returns the validity period of the chain at an https URL.
+   * Returns the certificate at an https URL, followed by its CAs as far as they are known.
    *
    * @throws SourceException if no certificate was received; the message begins with the URL
    */
-  public PeerCertificate read(String peerUrl) throws SourceException, InterruptedException {
-    String unusable = ClientUrl.unusable(peerUrl);
+  public List<Certificate> read(String location) throws SourceException, InterruptedException {
+    String unusable = ClientUrl.unusable(location);
     if (unusable != null) {
-      throw new SourceException(Kind.OTHER, OneLine.of(peerUrl) + ": " + unusable);
+      throw new SourceException(Kind.OTHER, OneLine.of(location) + ": " + unusable);
     }
-    ClientUrl url = ClientUrl.of(peerUrl);
+    ClientUrl url = ClientUrl.of(location);
     Recorder recorder = new Recorder();
     String failure = "it sent no certificate";
     try {
@@ -64,13 +64,13 @@ public final class PeerCertificates {
           failure = OneLine.brief(String.valueOf(failed.getMessage()));
         }
         if (!recorder.chain.isEmpty()) {
-          return validity(recorder.chain);
+          return credentials.identity().path(recorder.chain);
         }
       }
     } catch (UnknownHostException | TimeoutException unresolved) {
       failure = "the name does not resolve";
     }
-    throw new SourceException(Kind.TLS, peerUrl + ": " + failure);
+    throw new SourceException(Kind.TLS, location + ": " + failure);
   }
 
   private void shakeHands(ClientUrl url, InetAddress address, Recorder recorder)
@@ -89,18 +89,6 @@ public final class PeerCertificates {
         tls.startHandshake();
       }
     }
-  }
-
-  private static PeerCertificate validity(List<X509Certificate> chain) {
-    X509Certificate own = chain.getFirst();
-    // With --peer-auto-tls, etcd signs its own certificate (transport/listener.go, SelfCert).
-    boolean automatic =
-        own.getIssuerX500Principal().equals(own.getSubjectX500Principal())
-            && own.getSubjectX500Principal().getName().equals("O=etcd");
-    return new PeerCertificate(
-        Collections.max(chain.stream().map(each -> each.getNotBefore().toInstant()).toList()),
-        Collections.min(chain.stream().map(each -> each.getNotAfter().toInstant()).toList()),
-        !automatic);
   }
 
   /** Accepts any server and keeps its chain. */

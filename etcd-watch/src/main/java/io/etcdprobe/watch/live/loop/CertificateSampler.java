@@ -1,0 +1,131 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
+import io.etcdprobe.core.watch.member.CertificateChain.Use;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.PeerCertificate;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.watch.live.timer.SleepClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Reads the certificates at the members' client and peer URLs. That takes a handshake of its own,
+ * because an open connection keeps the certificate with which it began.
+ *
+ * <p>It reads hourly, and more often as a renewal comes due, so that a certificate is not reported
+ * after it was rotated. Use it from one thread.
+ */
+final class CertificateSampler implements AutoCloseable {
+
+  private static final Duration LONGEST = Duration.ofHours(1);
+  private static final Duration SHORTEST = Duration.ofMinutes(1);
+  private static final Duration ON_DEMAND = Duration.ofSeconds(30);
+  private static final Duration ON_DEMAND_RETRY = Duration.ofSeconds(2);
+
+  private final SleepClock clock;
+  private final ClusterMembers members;
+
+  /** By URL. */
+  private Map<String, BackgroundRequest<List<Certificate>>> requests = Map.of();
+
+  CertificateSampler(SleepClock clock, ClusterMembers members) {
+    this.clock = clock;
+    this.members = members;
+  }
+
+  /** An https URL of a member. */
+  private record Target(Use use, String member, String url) {}
+
+  private List<Target> targets() {
+    List<Target> targets = new ArrayList<>();
+    for (WatchedMember member : members.met()) {
+      if ("https".equals(member.endpoint.getScheme())) {
+        targets.add(new Target(Use.SERVER, member.displayName(), member.endpoint.toString()));
+      }
+    }
+    for (MemberInfo member : members.listed()) {
+      String url = member.securePeerUrl();
+      if (url != null) {
+        targets.add(new Target(Use.PEER, member.displayName(), url));
+      }
+    }
+    return targets;
+  }
+
+  /** Any source can read any URL, also while its own member does not respond. */
+  private MemberSource source() {
+    return members.samplers().iterator().next().source;
+  }
+
+  /**
+   * Starts the requests that are due, and returns the chains that the latest ones have read. Peer
+   * certificates whose dates nobody checks are left out.
+   *
+   * @param onDemand whether somebody asks whether a member may be stopped
+   */
+  List<CertificateChain> update(Instant now, boolean onDemand) {
+    MemberSource source = source();
+    List<CertificateChain> chains = new ArrayList<>();
+    Map<String, BackgroundRequest<List<Certificate>>> current = new LinkedHashMap<>();
+    for (Target target : targets()) {
+      BackgroundRequest<List<Certificate>> request =
+          requests.getOrDefault(target.url, new BackgroundRequest<>(clock));
+      current.put(target.url, request);
+      List<Certificate> chain = request.answer();
+      if (chain != null && (target.use != Use.PEER || PeerCertificate.of(chain).verified())) {
+        chains.add(new CertificateChain(target.use, target.member, target.url, chain));
+      }
+      boolean urgent = onDemand && target.use == Use.PEER;
+      request.refresh(
+          (urgent ? ON_DEMAND : interval(chain == null ? List.of() : chain, now)).toNanos(),
+          (urgent ? ON_DEMAND_RETRY : SHORTEST).toNanos(),
+          () -> source.certificates(target.url));
+    }
+    requests = current;
+    CertificateChain own = source.clientCertificate();
+    if (own != null && !current.isEmpty()) {
+      chains.add(own);
+    }
+    return chains;
+  }
+
+  /** Returns the time until the first renewal is overdue, within the limits. */
+  private static Duration interval(List<Certificate> chain, Instant now) {
+    long seconds =
+        chain.stream()
+            .mapToLong(each -> Duration.between(now, each.overdueAt()).toSeconds())
+            .min()
+            .orElse(0);
+    return Duration.ofSeconds(Math.clamp(seconds, SHORTEST.toSeconds(), LONGEST.toSeconds()));
+  }
+
+  /** Returns the latest results for the peer URLs, by member ID. */
+  Map<String, ReadResult<PeerCertificate>> ofPeers() {
+    Map<String, ReadResult<PeerCertificate>> results = new HashMap<>();
+    for (MemberInfo member : members.listed()) {
+      Stream.ofNullable(member.securePeerUrl())
+          .flatMap(url -> Stream.ofNullable(requests.get(url)))
+          .flatMap(request -> Stream.ofNullable(request.latest()))
+          .forEach(result -> results.put(member.id(), result.map(PeerCertificate::of)));
+    }
+    return results;
+  }
+
+  /** Returns whether a request is under way. */
+  boolean busy() {
+    return requests.values().stream().anyMatch(BackgroundRequest::running);
+  }
+
+  @Override
+  public void close() {
+    requests.values().forEach(BackgroundRequest::cancel);
+  }
+}

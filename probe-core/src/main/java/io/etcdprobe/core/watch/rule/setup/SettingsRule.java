@@ -1,0 +1,244 @@
+package io.etcdprobe.core.watch.rule.setup;
+
+import io.etcdprobe.core.canstop.EtcdVersion;
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.MemberFacts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.FlagsReading;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports members whose quota, timing or version differs from the others'.
+ *
+ * <p>The smallest quota stops the writes of all members, because the NOSPACE alarm applies to the
+ * cluster. etcd's tuning guide requires the same timing for all. A member of an older minor version
+ * holds back the cluster version. Any change makes the members differ for a while, so this is only
+ * a notice during a rolling restart.
+ */
+public final class SettingsRule implements Rule {
+
+  /** A rolling restart counts as abandoned after this long without another restart. */
+  private static final Duration ROLLOUT = Duration.ofDays(1);
+
+  /**
+   * @param harmful whether it is worth a warning once it lasts
+   * @param fix a phrase that follows "restart the member with"
+   */
+  private record Difference(String member, boolean harmful, String text, String fix) {}
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    List<Difference> all = new ArrayList<>();
+    quotas(facts.window(), all);
+    timings(facts.window(), all);
+    versions(facts.window(), all);
+    return all.stream()
+        .map(Difference::member)
+        .distinct()
+        .map(name -> all.stream().filter(each -> each.member.equals(name)).toList())
+        .map(differences -> suspicion(differences, facts))
+        .toList();
+  }
+
+  private static Suspicion suspicion(List<Difference> differences, Facts facts) {
+    String member = differences.getFirst().member;
+    boolean warns = differences.stream().anyMatch(Difference::harmful) && !mayBeRolling(facts);
+    String fix = differences.stream().map(Difference::fix).collect(Collectors.joining(" and "));
+    return Suspicion.of(member, Cause.SETTINGS_DIFFER, warns ? Severity.WARNING : Severity.INFO)
+        .text(differences.stream().map(Difference::text).collect(Collectors.joining(", and ")))
+        .advice(
+            member.equals(Finding.CLUSTER)
+                ? "restart the members one at a time with " + fix
+                : "when etcd-probe can-stop %s allows it, restart %s with %s"
+                    .formatted(member, member, fix));
+  }
+
+  /** Returns whether a member was recently restarted without the others, or that is unknown. */
+  private static boolean mayBeRolling(Facts facts) {
+    DoubleSummaryStatistics starts =
+        facts.window().members().stream()
+            .map(member -> Lookback.last(member.metrics()))
+            .mapToDouble(page -> page == null ? Double.NaN : page.value(EtcdMetric.PROCESS_START))
+            .summaryStatistics();
+    boolean together = starts.getMax() - starts.getMin() <= Thresholds.STARTING_NANOS / 1e9;
+    boolean old = facts.window().now().getEpochSecond() - starts.getMax() > ROLLOUT.toSeconds();
+    return !(together || old) || facts.members().stream().anyMatch(MemberFacts::starting);
+  }
+
+  private static void quotas(ClusterWindow cluster, List<Difference> all) {
+    Map<Double, List<String>> quotas = group(cluster, SettingsRule::quota);
+    if (quotas.size() < 2) {
+      return;
+    }
+    double largest = Collections.max(quotas.keySet());
+    String flag = "--quota-backend-bytes=" + (Double.isFinite(largest) ? (long) largest : -1);
+    String others = describe(quotas, largest, SettingsRule::quotaText);
+    quotas.forEach((quota, names) -> {
+      String text = "its quota of %s differs from %s".formatted(quotaText(quota), others);
+      if (quota < largest) {
+        names.forEach(name -> all.add(new Difference(name, true, text, flag)));
+      }
+    });
+  }
+
+  /** Returns the quota in bytes, infinite if it is turned off, or null if it is unknown. */
+  private static @Nullable Double quota(MemberWindow member) {
+    MetricsReading page = Lookback.last(member.metrics());
+    if (page != null && !Double.isNaN(page.value(EtcdMetric.QUOTA))) {
+      return page.quotaBytes();
+    }
+    StatusReading status = Lookback.last(member.status());
+    Long bytes = status == null ? null : status.quotaBytes();
+    return bytes == null ? null : (Double) bytes.doubleValue();
+  }
+
+  private static String quotaText(double bytes) {
+    return Double.isFinite(bytes) ? FigureText.bytes(bytes) : "unlimited";
+  }
+
+  private static void timings(ClusterWindow cluster, List<Difference> all) {
+    Map<ElectionTiming, List<String>> timings = group(cluster, SettingsRule::timing);
+    if (timings.size() == 1) {
+      unseenTimings(cluster, timings, all);
+    }
+    if (timings.size() < 2) {
+      return;
+    }
+    ElectionTiming usual =
+        timings.keySet().stream()
+            .filter(timing ->
+                2 * timings.getOrDefault(timing, List.of()).size() > cluster.members().size())
+            .findFirst()
+            .orElse(null);
+    if (usual == null) {
+      String text =
+          timings.keySet().stream()
+              .map(timing -> describe(timings, timing, SettingsRule::timingText))
+              .collect(
+                  Collectors.joining(", ", "heartbeat interval and election timeout differ: ", ""));
+      all.add(
+          new Difference(
+              Finding.CLUSTER, true, text, "the same --heartbeat-interval and --election-timeout"));
+      return;
+    }
+    timings.forEach((timing, names) -> {
+      String text =
+          "its heartbeat interval and election timeout of %s differ from %s"
+              .formatted(timingText(timing), describe(timings, usual, SettingsRule::timingText));
+      if (!timing.equals(usual)) {
+        names.forEach(name -> all.add(new Difference(name, true, text, flags(usual))));
+      }
+    });
+  }
+
+  /**
+   * A member without timing flags probably has the defaults, but its environment is not visible.
+   */
+  private static void unseenTimings(
+      ClusterWindow cluster, Map<ElectionTiming, List<String>> timings, List<Difference> all) {
+    ElectionTiming known = timings.keySet().iterator().next();
+    List<String> flagged = new ArrayList<>();
+    List<String> unflagged = new ArrayList<>();
+    for (MemberWindow member : cluster.members()) {
+      RaftReading raft = Lookback.last(member.raft());
+      if (raft != null && raft.timing() != null) {
+        flagged.add(member.name());
+      } else if (raft != null && member.live() && timing(member) == null) {
+        unflagged.add(member.name());
+      }
+    }
+    if (!known.equals(ElectionTiming.DEFAULT) && !flagged.isEmpty() && !unflagged.isEmpty()) {
+      all.add(
+          new Difference(
+              Finding.CLUSTER,
+              false,
+              ("the command line of %s has %s, and that of %s does not. The timing differs unless"
+                      + " the environment or a configuration file sets it")
+                  .formatted(
+                      String.join(", ", flagged), flags(known), String.join(", ", unflagged)),
+              "the same --heartbeat-interval and --election-timeout"));
+    }
+  }
+
+  /** Prefers the command line, which is read in the same way for local and remote members. */
+  private static @Nullable ElectionTiming timing(MemberWindow member) {
+    RaftReading raft = Lookback.last(member.raft());
+    FlagsReading start = member.local().start();
+    if (raft != null && raft.timing() != null) {
+      return raft.timing();
+    }
+    return start == null ? null : start.timing();
+  }
+
+  private static String timingText(ElectionTiming timing) {
+    return timing.heartbeat().toMillis() + "ms/" + timing.election().toMillis() + "ms";
+  }
+
+  private static String flags(ElectionTiming timing) {
+    return String.format(
+        Locale.ROOT,
+        "--heartbeat-interval=%d --election-timeout=%d",
+        timing.heartbeat().toMillis(),
+        timing.election().toMillis());
+  }
+
+  private static void versions(ClusterWindow cluster, List<Difference> all) {
+    Map<EtcdVersion, List<String>> versions =
+        group(cluster, member -> EtcdVersion.parse(member.version()).orElse(null));
+    if (versions.size() < 2) {
+      return;
+    }
+    EtcdVersion newest = Collections.max(versions.keySet());
+    String others = describe(versions, newest, EtcdVersion::toString);
+    versions.forEach((version, names) -> {
+      String text = "its version %s differs from %s".formatted(version, others);
+      boolean minor = version.major() != newest.major() || version.minor() != newest.minor();
+      if (!version.equals(newest)) {
+        names.forEach(name -> all.add(new Difference(name, minor, text, "etcd " + newest)));
+      }
+    });
+  }
+
+  /** Returns the names of the members by their value, without those whose value is unknown. */
+  private static <T> Map<T, List<String>> group(
+      ClusterWindow cluster, Function<MemberWindow, @Nullable T> setting) {
+    Map<T, List<String>> groups = new LinkedHashMap<>();
+    for (MemberWindow member : cluster.members()) {
+      T value = setting.apply(member);
+      if (value != null) {
+        groups.computeIfAbsent(value, first -> new ArrayList<>()).add(member.name());
+      }
+    }
+    return groups;
+  }
+
+  /** Returns a phrase such as "80 MB on m1, m2". */
+  private static <T> String describe(
+      Map<T, List<String>> groups, T value, Function<T, String> text) {
+    return text.apply(value) + " on " + String.join(", ", groups.getOrDefault(value, List.of()));
+  }
+}

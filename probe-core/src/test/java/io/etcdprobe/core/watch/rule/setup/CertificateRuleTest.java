@@ -1,0 +1,91 @@
+package io.etcdprobe.core.watch.rule.setup;
+
+import static io.etcdprobe.core.watch.judge.Samples.cluster;
+import static io.etcdprobe.core.watch.judge.Samples.leader;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.Certificate;
+import io.etcdprobe.core.watch.member.CertificateChain;
+import io.etcdprobe.core.watch.member.CertificateChain.Use;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificateRuleTest {
+
+  private static final ClusterWindow HEALTHY = cluster(leader().healthy(5));
+
+  private static Certificate certificate(
+      String subject, String issuer, String lifetime, String left) {
+    Instant end = HEALTHY.now().plus(Duration.parse(left));
+    return new Certificate(subject, issuer, end.minus(Duration.parse(lifetime)), end);
+  }
+
+  private static CertificateChain chain(Use use, String member, Certificate... path) {
+    String source = use == Use.CLIENT ? "/pki/client.crt" : "https://10.0.0.1:2380";
+    return new CertificateChain(use, member, source, List.of(path));
+  }
+
+  private static List<Suspicion> found(CertificateChain... chains) {
+    return Samples.judge(RecordBuilder.from(HEALTHY).with("certificates", List.of(chains)).build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "P365D, P31D, ''",
+    "P365D, P30D, warning",
+    "P365D, PT25H, warning",
+    "P365D, PT24H, critical",
+    "P365D, -PT1S, critical",
+    // cert-manager's default, a day after it should have been renewed.
+    "P90D, P29D, ''",
+    "P90D, P9D, warning",
+    "PT1H, PT7M, ''",
+    "PT1H, PT6M, warning",
+    "PT1H, PT36S, critical"
+  })
+  void scalesTheThresholdsWithTheLifetime(String lifetime, String left, String severity) {
+    List<Suspicion> found = found(chain(Use.PEER, "m1", certificate("m1", "ca", lifetime, left)));
+
+    assertThat(found.stream().map(each -> each.severity().key()).collect(Collectors.joining()))
+        .isEqualTo(severity);
+  }
+
+  @Test
+  void reportsACaOnceEvenIfTheCertificatesBelowItExpireSooner() {
+    Certificate ca = certificate("root", "root", "P3650D", "P12D");
+    Certificate rotated = certificate("any", "root", "PT24H", "PT20H");
+
+    assertThat(found(chain(Use.PEER, "m1", rotated, ca), chain(Use.SERVER, "m2", rotated, ca)))
+        .singleElement()
+        .satisfies(found -> {
+          assertThat(found.member()).isEqualTo("cluster");
+          assertThat(found.text())
+              .isEqualTo("the CA certificate root expires in 12 days (1970-01-13T00:00:05Z)");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PEER, m1, m1, etcd-ca, 'on m1, run sudo kubeadm certs renew etcd-peer'",
+    "SERVER, m1, m1, etcd-ca, sudo kubeadm certs renew etcd-server",
+    "CLIENT, cluster, kube-etcd-healthcheck-client, etcd-ca, renew etcd-healthcheck-client",
+    "PEER, m1, etcd-member-m1, etcd-ca, openssl s_client -connect 10.0.0.1:2380 <",
+    "PEER, m1, m1, vault, openssl s_client",
+    "CLIENT, cluster, probe, etcd-ca, openssl x509 -noout -issuer -enddate -in /pki/client.crt"
+  })
+  void advisesKubeadmOnlyForItsCertificates(
+      Use use, String member, String subject, String issuer, String advice) {
+    Certificate due = certificate(subject, issuer, "P365D", "P3D");
+
+    assertThat(found(chain(use, member, due)).getFirst().advice()).contains(advice);
+  }
+}
