@@ -15,7 +15,7 @@
             <tr>
               <th scope="col">Peer</th>
               <th scope="col" class="number">Round trip</th>
-              <th scope="col" class="number">Sent again</th>
+              <th scope="col" class="number">Lost</th>
               <th scope="col" class="number">Waiting</th>
               <th scope="col" class="number">Silent</th>
               <th scope="col" class="number">Silences over 2H / E</th>
@@ -30,7 +30,7 @@
                   <span class="under">${Quantity.count(peer.connections(), "connection", "connections")}</span>
                 </th>
                 <td class="number" data-title="Round trip"><span>${Formats.latency(peer.roundTripNanos())}</span></td>
-                <td class="number" data-title="Sent again">
+                <td class="number" data-title="Lost">
                   <span>
                     ${Formats.grouped(peer.resentSegments())} of ${Formats.grouped(peer.sentSegments())}
                     @if(peer.retransmissionTimeoutNanos() != null)

@@ -81,6 +81,7 @@ public final class ConnectionReader implements AutoCloseable {
             (int) socket.tcpInfo(TcpInfo.RETRANSMITS),
             socket.tcpInfo(TcpInfo.DATA_SEGMENTS_SENT),
             socket.tcpInfo(TcpInfo.TOTAL_RETRANSMITS),
+            socket.tcpInfo(TcpInfo.DUPLICATES),
             MILLI * socket.tcpInfo(TcpInfo.LAST_ACK_RECEIVED)),
         new Path(
             MICRO * socket.tcpInfo(TcpInfo.ROUND_TRIP),

@@ -177,7 +177,9 @@ public final class SocketDiag implements AutoCloseable {
     /** Shortest round trip lately, microseconds. */
     LEAST_ROUND_TRIP(148, 4),
     /** Segments with data that were sent. */
-    DATA_SEGMENTS_SENT(156, 4);
+    DATA_SEGMENTS_SENT(156, 4),
+    /** Segments that the other host reported as received twice (DSACK). Linux 4.19 or later. */
+    DUPLICATES(216, 4);
 
     private final int offset;
 

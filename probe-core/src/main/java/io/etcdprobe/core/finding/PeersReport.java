@@ -31,7 +31,8 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
    *     if there is none
    * @param queuedBytes written by the member and not acknowledged by the peer's host
    * @param sentSegments how many segments with data were sent
-   * @param resentSegments how many segments were sent again
+   * @param resentSegments how many segments were lost and retransmitted. Retransmissions that
+   *     arrived as duplicates do not count
    * @param retransmissionTimeoutNanos how long the kernel waits for an acknowledgement before it
    *     sends a segment again (RTO), the longest of the connections; null if there is none
    * @param silentNanos how long nothing has come from the peer; null if nothing ever came

@@ -23,7 +23,11 @@ final class PeerCounters {
 
   private static final class Totals {
     private long sent;
-    private long resent;
+    private long lost;
+
+    /** The highest value of {@link #lost}, which falls when a duplicate is reported late. */
+    private long mostLost;
+
     private long silences;
     private long longSilences;
     private long silenceBegan;
@@ -31,7 +35,7 @@ final class PeerCounters {
     private boolean countedLong;
   }
 
-  private record Seen(String peer, long sent, long resent) {}
+  private record Seen(String peer, long sent, long lost) {}
 
   private final Map<String, Totals> totals = new HashMap<>();
   private Map<Long, Seen> before = new HashMap<>();
@@ -57,7 +61,7 @@ final class PeerCounters {
           TcpConnection tcp = connection.tcp();
           Seen latest =
               new Seen(
-                  connection.peer(), tcp.sending().sentSegments(), tcp.sending().resentSegments());
+                  connection.peer(), tcp.sending().sentSegments(), tcp.sending().lostSegments());
           seen.put(tcp.id(), latest);
           peers.add(connection.peer());
           add(latest, before.get(tcp.id()));
@@ -79,7 +83,8 @@ final class PeerCounters {
     if (earlier != null) {
       Totals sum = of(latest.peer);
       sum.sent += latest.sent - earlier.sent;
-      sum.resent += latest.resent - earlier.resent;
+      sum.lost += latest.lost - earlier.lost;
+      sum.mostLost = Math.max(sum.mostLost, sum.lost);
     }
   }
 
@@ -136,7 +141,7 @@ final class PeerCounters {
         roundTrip == 0 ? null : (Long) roundTrip,
         queued,
         sum.sent,
-        sum.resent,
+        sum.mostLost,
         resend == 0 ? null : (Long) resend,
         silentNanos(path),
         sum.silences,

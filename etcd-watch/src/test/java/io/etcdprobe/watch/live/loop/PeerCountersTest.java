@@ -28,6 +28,10 @@ class PeerCountersTest {
   }
 
   private static TcpConnection tcp(int port, long sent, long resent, long silent) {
+    return tcp(port, sent, resent, 0, silent);
+  }
+
+  private static TcpConnection tcp(int port, long sent, long resent, long duplicates, long silent) {
     return new TcpConnection(
         port,
         "10.0.0.1",
@@ -35,7 +39,7 @@ class PeerCountersTest {
         "10.0.0.2",
         port,
         TcpConnection.State.OPEN,
-        new TcpConnection.Sending(100, 1, 0, sent, resent, 0),
+        new TcpConnection.Sending(100, 1, 0, sent, resent, duplicates, 0),
         new TcpConnection.Path(port * MS, MS, 200_000_000, 1448, 1500 - port),
         new TcpConnection.Receiving(10, silent));
   }
@@ -59,6 +63,14 @@ class PeerCountersTest {
     assertThat(peer.roundTripNanos()).isEqualTo(3 * MS);
     assertThat(peer.mtuBytes()).isEqualTo(1496);
     assertThat(peer.queuedBytes()).isEqualTo(200);
+  }
+
+  @Test
+  void leavesOutDuplicatesAndNeverCountsDown() {
+    see(SECOND, Set.of(), tcp(1, 100, 0, 0, 0));
+    assertThat(see(2 * SECOND, Set.of(), tcp(1, 200, 9, 8, 0)).resentSegments()).isEqualTo(1);
+    assertThat(see(3 * SECOND, Set.of(), tcp(1, 300, 20, 20, 0)).resentSegments()).isEqualTo(1);
+    assertThat(see(4 * SECOND, Set.of(), tcp(1, 400, 25, 22, 0)).resentSegments()).isEqualTo(3);
   }
 
   @Test

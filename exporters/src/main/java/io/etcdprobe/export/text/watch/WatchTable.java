@@ -125,7 +125,7 @@ final class WatchTable {
     List<String> remarks = new ArrayList<>();
     if (path.resentSegments() > LEAST_LOSS * path.sentSegments()) {
       remarks.add(
-          "%s of %s sent again"
+          "%s of %s lost"
               .formatted(
                   path.resentSegments(),
                   Quantity.count(path.sentSegments(), "segment", "segments")));

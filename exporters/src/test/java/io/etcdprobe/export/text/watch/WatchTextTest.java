@@ -72,8 +72,8 @@ class WatchTextTest {
             m1      leader    3.21 ms       4 ms  220 MB/2.1 GB           -     <0.01
             m2      follower  3.21 ms       4 ms  220 MB/2.1 GB      310 µs         0
             m3      follower  3.21 ms       4 ms  220 MB/2.1 GB     12.3 ms         0
-                    120 of 9000 segments sent again; 3 silences over two heartbeat
-                    intervals, 1 of them over the election timeout
+                    120 of 9000 segments lost; 3 silences over two heartbeat intervals, 1 of
+                    them over the election timeout
             """);
   }
 

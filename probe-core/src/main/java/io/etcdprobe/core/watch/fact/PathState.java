@@ -72,7 +72,7 @@ public record PathState(PeerPath path, Fault fault) {
         .toList();
   }
 
-  /** Returns the retransmissions of the connections that are not stuck. */
+  /** Returns the loss on the connections that are not stuck. */
   public PeerPath.Loss loss() {
     return path.loss(STUCK);
   }
@@ -92,7 +92,7 @@ public record PathState(PeerPath path, Fault fault) {
     return path.watchedNanos() >= Thresholds.SHORT_WINDOW_NANOS
         && !path.open().isEmpty()
         && path.stuck(1).isEmpty()
-        && loss().resent() <= Thresholds.MANY_EVENTS
+        && loss().lost() <= Thresholds.MANY_EVENTS
         && path.roundTripNanos() < heartbeatNanos / 2;
   }
 
@@ -132,7 +132,7 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   private static boolean loses(PeerPath.Loss loss) {
-    return loss.resent() > Thresholds.MANY_EVENTS
+    return loss.lost() > Thresholds.MANY_EVENTS
         && loss.moments() >= Thresholds.MANY_EVENTS
         && loss.share() >= Thresholds.RETRANSMITTED_SHARE;
   }

@@ -39,17 +39,17 @@ public record PeerPath(
   }
 
   /**
-   * Segments that were sent.
+   * The segments that were sent and lost in the window.
    *
-   * @param sent how many, those sent again included
-   * @param resent how many of them were sent again
-   * @param moments between how many readings any was sent again
+   * @param sent the number of segments, including retransmissions
+   * @param lost the retransmissions that did not arrive as duplicates
+   * @param moments the number of intervals between two readings in which a segment was lost
    */
-  public record Loss(long sent, long resent, int moments) {
+  public record Loss(long sent, long lost, int moments) {
 
-    /** The part that was sent again, 0 to 1. */
+    /** Returns the share of lost segments, 0 to 1. */
     public double share() {
-      return sent == 0 ? 0 : Math.min(1, (double) resent / sent);
+      return sent == 0 ? 0 : Math.min(1, (double) lost / sent);
     }
   }
 
@@ -227,8 +227,8 @@ public record PeerPath(
   }
 
   /**
-   * What was sent again in the window, without connections that got stuck: these send the same
-   * segment again and again.
+   * Returns the loss in the window. Connections that got stuck are left out, because they
+   * retransmit one segment over and over.
    *
    * @param stuckAt how many times in a row make a connection stuck
    */
@@ -245,21 +245,21 @@ public record PeerPath(
     }
     Map<Long, Sending> earlier = new HashMap<>();
     long sent = 0;
-    long resent = 0;
+    long lost = 0;
     int moments = 0;
     for (List<TcpConnection> reading : readings) {
-      long resentNow = 0;
+      long lostNow = 0;
       for (TcpConnection tcp : reading) {
         Sending sending = tcp.sending();
         Sending then = earlier.put(tcp.id(), sending);
         if (then != null && !stuck.contains(tcp.id())) {
           sent += Math.max(0, sending.sentSegments() - then.sentSegments());
-          resentNow += Math.max(0, sending.resentSegments() - then.resentSegments());
+          lostNow += sending.lostSegments() - then.lostSegments();
         }
       }
-      resent += resentNow;
-      moments += resentNow > 0 ? 1 : 0;
+      lost += lostNow;
+      moments += lostNow > 0 ? 1 : 0;
     }
-    return new Loss(sent, resent, moments);
+    return new Loss(sent, Math.max(0, lost), moments);
   }
 }

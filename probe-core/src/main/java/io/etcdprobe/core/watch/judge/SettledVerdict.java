@@ -106,7 +106,7 @@ public final class SettledVerdict {
   }
 
   private static boolean lossless(PathState state) {
-    return state.path().stuck(1).isEmpty() && state.loss().resent() == 0;
+    return state.path().stuck(1).isEmpty() && state.loss().lost() == 0;
   }
 
   private static <T> long quickest(List<ReadResult<T>> results) {

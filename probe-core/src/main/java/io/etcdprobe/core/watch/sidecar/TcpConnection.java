@@ -42,7 +42,9 @@ public record TcpConnection(
    * @param timeouts how many times in a row the same segment was sent again because its time ran
    *     out; 0 if the last one was acknowledged
    * @param sentSegments how many segments with data were sent, those sent again included
-   * @param resentSegments how many segments were sent again
+   * @param resentSegments how many segments were retransmitted
+   * @param duplicateSegments how many segments the other host reported as received twice (DSACK,
+   *     RFC 2883); 0 before Linux 4.19
    * @param acknowledgedAgoNanos how long ago anything was acknowledged
    */
   public record Sending(
@@ -51,7 +53,18 @@ public record TcpConnection(
       int timeouts,
       long sentSegments,
       long resentSegments,
-      long acknowledgedAgoNanos) {}
+      long duplicateSegments,
+      long acknowledgedAgoNanos) {
+
+    /**
+     * Returns how many retransmissions replaced a lost segment. The others were unnecessary: Linux
+     * sends a tail loss probe (RFC 8985) when an acknowledgment is only a few milliseconds late.
+     * The value can fall, because a duplicate is reported a round trip after its retransmission.
+     */
+    public long lostSegments() {
+      return resentSegments - duplicateSegments;
+    }
+  }
 
   /**
    * The kernel's figures of the path.

@@ -195,10 +195,9 @@ public final class PathRule implements Rule {
     return faulty
         .suspicion(Cause.NETWORK_LOSS)
         .text(
-            ("the kernel of %s sent %s of %s segments to %s again: they or their acknowledgements"
-                    + " were lost")
-                .formatted(faulty.from, loss.resent(), loss.sent(), faulty.to))
-        .evidence("peer_resent_segments", loss.resent(), SOCKETS)
+            "%s of %s TCP segments from %s to %s were lost and retransmitted"
+                .formatted(loss.lost(), loss.sent(), faulty.from, faulty.to))
+        .evidence("peer_resent_segments", loss.lost(), SOCKETS)
         .evidence("peer_sent_segments", loss.sent(), SOCKETS)
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .after(Thresholds.CONFIRM_NANOS);

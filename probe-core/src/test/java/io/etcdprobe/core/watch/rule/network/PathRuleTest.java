@@ -48,6 +48,7 @@ class PathRuleTest {
     private int timeouts;
     private long sent;
     private long resent;
+    private long duplicates;
     private long acknowledgedAgo = 20 * MS;
     private long receivedAgo = 30 * MS;
     private long received = 1000;
@@ -90,7 +91,7 @@ class PathRuleTest {
               "10.0.0." + peer.charAt(1),
               dialled ? 2380 : port,
               state,
-              new Sending(queued, unacked, timeouts, sent, resent, acknowledgedAgo),
+              new Sending(queued, unacked, timeouts, sent, resent, duplicates, acknowledgedAgo),
               new Path(roundTrip, 200_000, 200_000_000, 1448, 1500),
               new Receiving(received, receivedAgo)));
     }
@@ -415,8 +416,40 @@ class PathRuleTest {
         .satisfies(loss -> {
           assertThat(loss.member()).isEqualTo("m2");
           assertThat(loss.cause()).isEqualTo(Cause.NETWORK_LOSS);
-          assertThat(loss.text()).contains("sent 19 of 760 segments to m2 again");
+          assertThat(loss.text()).contains("19 of 760 TCP segments from m1 to m2 were lost");
         });
+  }
+
+  @Test
+  void ignoresRetransmissionsThatArriveAsDuplicates() {
+    seconds(
+        30,
+        wire -> {
+          wire.well();
+          // The last one of each second is reported only in the next reading.
+          wire.messages.resent += 3;
+          wire.messages.duplicates = wire.messages.resent - 1;
+        },
+        Wire::well);
+
+    assertThat(found()).isEmpty();
+    assertThat(clear(window())).isTrue();
+  }
+
+  @Test
+  void findsLossAmongDuplicates() {
+    seconds(
+        20,
+        wire -> {
+          wire.well();
+          wire.messages.resent += 3;
+          wire.messages.duplicates += 2;
+        },
+        Wire::well);
+
+    assertThat(found())
+        .singleElement()
+        .satisfies(loss -> assertThat(loss.text()).contains("19 of 760"));
   }
 
   @Test
