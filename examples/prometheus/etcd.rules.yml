@@ -254,8 +254,13 @@ groups:
           runbook: docs/runbook.md#etcdcommitsstand
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitsstand'
       - alert: EtcdLeaderChangesOften
+        # Planned moves are subtracted. MoveLeader also succeeds if it names the current leader, so a member's requests
+        # count only if it lost the leadership at least as often.
         expr: >-
+          sum by (job, namespace, cluster) (
           quantile by (job, namespace, cluster) (0.5, increase(etcd_server_leader_changes_seen_total[15m]))
+          or -(increase(grpc_server_handled_total{grpc_method="MoveLeader", grpc_code="OK"}[15m])
+          < on (job, namespace, cluster, instance) (resets(etcd_server_is_leader[15m]) + 1)))
           >= clamp_min(1 +
           count by (job, namespace, cluster) (count_over_time(etcd_server_leader_changes_seen_total[15m])), 4)
         for: 0s

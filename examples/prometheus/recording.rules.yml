@@ -80,4 +80,6 @@ groups:
           etcd_probe_member_database_bytes / (etcd_probe_member_quota_bytes > 0))
       - record: cluster:etcd_probe_leader_changes:increase15m_agreed
         expr: >-
-          quantile by (job, namespace, cluster) (0.5, increase(etcd_probe_cluster_leader_changes_total[15m]))
+          quantile by (job, namespace, cluster) (0.5,
+          increase(etcd_probe_cluster_leader_changes_total[15m]) - increase(etcd_probe_cluster_leader_moves_total[15m])
+          or increase(etcd_probe_cluster_leader_changes_total[15m]))

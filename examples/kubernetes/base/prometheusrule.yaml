@@ -82,7 +82,9 @@ spec:
             etcd_probe_member_database_bytes / (etcd_probe_member_quota_bytes > 0))
         - record: cluster:etcd_probe_leader_changes:increase15m_agreed
           expr: >-
-            quantile by (job, namespace, cluster) (0.5, increase(etcd_probe_cluster_leader_changes_total[15m]))
+            quantile by (job, namespace, cluster) (0.5,
+            increase(etcd_probe_cluster_leader_changes_total[15m]) - increase(etcd_probe_cluster_leader_moves_total[15m])
+            or increase(etcd_probe_cluster_leader_changes_total[15m]))
 
     - name: etcd-probe-disk-alerts
       rules:
@@ -797,7 +799,10 @@ spec:
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitsstand'
         - alert: EtcdLeaderChangesOften
           expr: >-
+            sum by (job, namespace, cluster) (
             quantile by (job, namespace, cluster) (0.5, increase(etcd_server_leader_changes_seen_total[15m]))
+            or -(increase(grpc_server_handled_total{grpc_method="MoveLeader", grpc_code="OK"}[15m])
+            < on (job, namespace, cluster, instance) (resets(etcd_server_is_leader[15m]) + 1)))
             >= clamp_min(1 +
             count by (job, namespace, cluster) (count_over_time(etcd_server_leader_changes_seen_total[15m])), 4)
           for: 0s

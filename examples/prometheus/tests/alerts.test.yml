@@ -365,6 +365,14 @@ tests:
               runbook: "docs/runbook.md#etcdprobeleaderflaps"
               runbook_url: "docs/runbook.md#etcdprobeleaderflaps"
               summary: "The leader of the cluster watched by control-plane-probe changes again and again."
+  # Six planned moves, then four elections.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_probe_cluster_leader_changes_total{job="control-plane-probe", instance="m1:9579"}', values: '0x15 1+1x9 10x5'}
+      - {series: 'etcd_probe_cluster_leader_moves_total{job="control-plane-probe", instance="m1:9579"}', values: '0x15 1+1x5 6x9'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertname="EtcdProbeLeaderFlaps"}[30m])', eval_time: 24m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="EtcdProbeLeaderFlaps"})', eval_time: 26m, exp_samples: [{labels: '{}', value: 1}]}
   # A rolling restart of five members makes five changes.
   - interval: 1m
     input_series:

@@ -326,6 +326,28 @@ tests:
               runbook: "docs/runbook.md#etcdleaderchangesoften"
               runbook_url: "docs/runbook.md#etcdleaderchangesoften"
               summary: "The leader of etcd changes again and again."
+  # Six planned moves.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_server_leader_changes_seen_total{job="etcd", instance="e1:2379"}', values: '1x15 2+1x5 7x5'}
+      - {series: 'etcd_server_leader_changes_seen_total{job="etcd", instance="e2:2379"}', values: '1x15 2+1x5 7x5'}
+      - {series: 'etcd_server_is_leader{job="etcd", instance="e1:2379"}', values: '1x15 0 1 0 1 0 1x6'}
+      - {series: 'etcd_server_is_leader{job="etcd", instance="e2:2379"}', values: '0x15 1 0 1 0 1 0x6'}
+      - {series: 'grpc_server_handled_total{job="etcd", instance="e1:2379", grpc_method="MoveLeader", grpc_code="OK"}', values: '0x15 1 1 2 2 3 3x6'}
+      - {series: 'grpc_server_handled_total{job="etcd", instance="e2:2379", grpc_method="MoveLeader", grpc_code="OK"}', values: '0x15 0 1 1 2 2 3x6'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertname="EtcdLeaderChangesOften"}[30m])', eval_time: 25m, exp_samples: []}
+  # Six elections, while a job asks e1 every minute to make itself the leader.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_server_leader_changes_seen_total{job="etcd", instance="e1:2379"}', values: '1x15 2+1x5 7x5'}
+      - {series: 'etcd_server_leader_changes_seen_total{job="etcd", instance="e2:2379"}', values: '1x15 2+1x5 7x5'}
+      - {series: 'etcd_server_is_leader{job="etcd", instance="e1:2379"}', values: '1x15 0 1 0 1 0 1x6'}
+      - {series: 'etcd_server_is_leader{job="etcd", instance="e2:2379"}', values: '0x15 1 0 1 0 1 0x6'}
+      - {series: 'grpc_server_handled_total{job="etcd", instance="e1:2379", grpc_method="MoveLeader", grpc_code="OK"}', values: '0+1x15 15 16 16 17 17 18+1x6'}
+      - {series: 'grpc_server_handled_total{job="etcd", instance="e2:2379", grpc_method="MoveLeader", grpc_code="OK"}', values: '0x27'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="EtcdLeaderChangesOften"})', eval_time: 25m, exp_samples: [{labels: '{}', value: 1}]}
   # A rolling restart of five members makes five changes.
   - interval: 1m
     input_series:

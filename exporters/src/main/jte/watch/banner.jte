@@ -1,7 +1,7 @@
 @import io.etcdprobe.core.finding.WatchReport
 @import io.etcdprobe.export.html.StatusStyle
-@import io.etcdprobe.export.text.Quantity
 @import io.etcdprobe.export.text.watch.ReachabilityText
+@import io.etcdprobe.export.text.watch.WatchText
 
 @param WatchReport watch
 !{var cluster = watch.cluster();}
@@ -17,8 +17,7 @@
         <bdi>${cluster.leader()}</bdi> is the leader@if(cluster.term() > 0) in term ${cluster.term()}@endif;
       @endif
       ${ReachabilityText.of(watch)};
-      ${cluster.leaderChanges() == 0 ? "no change" : Quantity.count(cluster.leaderChanges(), "change", "changes")}
-      of the leader since the watch began.
+      ${WatchText.leaderChanges(cluster)} since the watch began.
     </p>
     @if(!ReachabilityText.assumption(watch).isEmpty())
       <p class="muted">${ReachabilityText.assumption(watch)}.</p>

@@ -49,7 +49,7 @@ class TraceFileTest {
         follower.healthy(1);
       }
       all.add(
-          new WatchReadings(Samples.cluster(leader, follower), List.of(), List.of(), 2, second));
+          new WatchReadings(Samples.cluster(leader, follower), List.of(), List.of(), 2, second, 0));
     }
     return all;
   }

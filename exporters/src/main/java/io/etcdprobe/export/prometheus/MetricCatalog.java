@@ -123,7 +123,10 @@ public enum MetricCatalog {
           + " started.",
       "peer"),
   PEER_RESENT_SEGMENTS(
-      "etcd_probe_peer_resent_segments_total", COUNTER, "Retransmissions among them.", "peer"),
+      "etcd_probe_peer_resent_segments_total",
+      COUNTER,
+      "Retransmissions among them, without those that arrived as duplicates.",
+      "peer"),
   PEER_QUEUED(
       "etcd_probe_peer_queued_bytes",
       GAUGE,
@@ -243,6 +246,10 @@ public enum MetricCatalog {
       "etcd_probe_cluster_leader_changes_total",
       COUNTER,
       "Changes of the leader since the watch began."),
+  CLUSTER_LEADER_MOVES(
+      "etcd_probe_cluster_leader_moves_total",
+      COUNTER,
+      "Planned moves (etcdctl move-leader) among the leader changes."),
   HEARTBEAT_INTERVAL(
       "etcd_probe_heartbeat_interval_seconds",
       GAUGE,

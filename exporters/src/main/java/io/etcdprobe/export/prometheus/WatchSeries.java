@@ -186,6 +186,7 @@ final class WatchSeries {
     unwatched.forEach((name, missing) ->
         families.put(MetricCatalog.MEMBER_UNWATCHED, 1, name, missing.kind().key()));
     families.put(MetricCatalog.CLUSTER_LEADER_CHANGES, cluster.leaderChanges());
+    families.put(MetricCatalog.CLUSTER_LEADER_MOVES, cluster.leaderMoves());
     String leader = LabelText.of(cluster.leader());
     if (!leader.isEmpty() && members.keySet().stream().limit(most).noneMatch(leader::equals)) {
       // A cluster whose leader is not watched has a leader too.

@@ -49,6 +49,7 @@ public record WatchReport(
    * @param learners members that do not vote
    * @param quorum how many voting members are needed
    * @param leaderChanges changes of the leader since the watch began
+   * @param leaderMoves how many of them were planned moves (etcdctl move-leader)
    * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve
    *     Kubernetes
    */
@@ -63,9 +64,10 @@ public record WatchReport(
       int learners,
       @MaybeUnknown int quorum,
       long leaderChanges,
+      @JsonSetter(nulls = Nulls.SET) long leaderMoves,
       @Nullable List<ApiServer> apiServers) {
 
-    /** The only cluster that is watched. */
+    /** Creates the only watched cluster, without planned moves. */
     public Cluster(
         String id,
         long term,
@@ -74,7 +76,7 @@ public record WatchReport(
         int learners,
         int quorum,
         long leaderChanges) {
-      this(null, Map.of(), "", id, term, leader, size, learners, quorum, leaderChanges, null);
+      this(null, Map.of(), "", id, term, leader, size, learners, quorum, leaderChanges, 0, null);
     }
 
     /** Returns the same cluster with these Kubernetes API servers. */
@@ -90,6 +92,7 @@ public record WatchReport(
           learners,
           quorum,
           leaderChanges,
+          leaderMoves,
           List.copyOf(servers));
     }
   }
@@ -170,6 +173,7 @@ public record WatchReport(
             cluster.learners,
             cluster.quorum,
             cluster.leaderChanges,
+            cluster.leaderMoves,
             cluster.apiServers),
         members,
         unwatched,

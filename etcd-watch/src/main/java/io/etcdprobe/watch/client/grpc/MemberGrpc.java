@@ -8,6 +8,10 @@ import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
 import io.etcd.jetcd.api.MemberListRequest;
@@ -142,6 +146,27 @@ public final class MemberGrpc implements AutoCloseable {
             .addSuccess(RequestOp.newBuilder().setRequestPut(put))
             .build(),
         answer -> answer.getHeader().getRevision());
+  }
+
+  /**
+   * Returns the length of the shortest lease that the member grants, in seconds. The lease is
+   * revoked at once, and expires by itself if that fails. It has no keys, so it creates no
+   * revision.
+   */
+  public ReadResult<Long> shortestLeaseSeconds() {
+    ReadResult<LeaseGrantResponse> granted =
+        call(
+            LeaseGrpc.getLeaseGrantMethod(),
+            LeaseGrantRequest.getDefaultInstance(),
+            lease -> lease);
+    LeaseGrantResponse lease = granted.answer();
+    if (lease != null) {
+      call(
+          LeaseGrpc.getLeaseRevokeMethod(),
+          LeaseRevokeRequest.newBuilder().setID(lease.getID()).build(),
+          answer -> answer);
+    }
+    return granted.map(LeaseGrantResponse::getTTL);
   }
 
   /**

@@ -113,7 +113,8 @@ public final class DebugVarsParser {
         flags.timing(),
         flags.unsafe(),
         flags.walDir(),
-        null);
+        null,
+        raft.words.containsKey("vote") ? word(raft.words.get("vote")) : "");
   }
 
   private static boolean startsWithBrace(byte[] page) {
@@ -150,7 +151,7 @@ public final class DebugVarsParser {
     while (JsonSource.nextField(json)) {
       String name = json.currentName();
       switch (name) {
-        case "id", "lead", "raftState" -> raft.words.put(name, JsonSource.string(json));
+        case "id", "vote", "lead", "raftState" -> raft.words.put(name, JsonSource.string(json));
         case "term", "commit", "applied" -> raft.numbers.put(name, JsonSource.whole(json));
         case "progress" -> progress(json, raft.matches);
         default -> json.skipChildren();

@@ -68,6 +68,11 @@ public final class MetricsReadings {
       Map<String, Double> sent = page.byLabel(EtcdMetric.SENT, "grpc_method");
       values.put(EtcdMetric.SNAPSHOT_MESSAGES, sent.getOrDefault("Snapshot", 0.0));
     }
+    Double moves =
+        page.byLabel(EtcdMetric.HANDLED, "grpc_method", "grpc_code", "OK").get("MoveLeader");
+    if (moves != null) {
+      values.put(EtcdMetric.LEADER_MOVES, moves);
+    }
     Map<String, Map<String, Double>> byLabel = new HashMap<>();
     BY_LABEL.forEach((label, families) ->
         families.forEach(family -> byLabel.put(family, page.byLabel(family, label))));

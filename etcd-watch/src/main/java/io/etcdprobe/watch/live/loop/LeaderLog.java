@@ -1,7 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,11 +24,15 @@ final class LeaderLog {
   /** Longer than any election timeout. */
   private static final long FORGOTTEN_NANOS = ElectionTiming.MAX_ELECTION.plusSeconds(10).toNanos();
 
+  private LeaderMoves moves = new LeaderMoves(KEPT);
   private final List<Long> changes = new ArrayList<>();
   private long term = -1;
   private long termAt;
   private String leader = "";
   private long count;
+
+  /** Whether the leader has given up the leadership within its own term. */
+  private boolean steppedDown;
 
   /**
    * Adds a member's report.
@@ -34,6 +40,27 @@ final class LeaderLog {
    * @return whether this is a change
    */
   synchronized boolean see(RaftReading raft, long nanos) {
+    String previous = leader;
+    long previousTerm = term;
+    boolean changed = changed(raft, nanos);
+    if (changed && term == previousTerm + 1 && !steppedDown) {
+      moves.consider(previous, leader, term, nanos);
+    }
+    if (term != previousTerm) {
+      steppedDown = false;
+    } else if (raft.term() == term && raft.memberId().equals(leader)) {
+      steppedDown = !raft.leads();
+    }
+    moves.see(raft);
+    return changed;
+  }
+
+  /** Adds a member's metrics, which show whether it was asked to move the leadership. */
+  synchronized void see(ReadResult<MetricsReading> metrics) {
+    moves.see(metrics);
+  }
+
+  private boolean changed(RaftReading raft, long nanos) {
     if (raft.term() == term) {
       termAt = nanos;
     }
@@ -59,6 +86,7 @@ final class LeaderLog {
   /** Discards everything, as some of it was of another cluster. */
   synchronized void beginAnew() {
     changes.clear();
+    moves = new LeaderMoves(KEPT);
     term = -1;
     leader = "";
     count = 0;
@@ -66,6 +94,15 @@ final class LeaderLog {
 
   synchronized List<Long> changes() {
     return new ArrayList<>(changes);
+  }
+
+  /** Returns the times of those {@link #changes} that were planned moves. */
+  synchronized List<Long> moves() {
+    return moves.times();
+  }
+
+  synchronized long moveCount() {
+    return moves.count();
   }
 
   synchronized long count() {

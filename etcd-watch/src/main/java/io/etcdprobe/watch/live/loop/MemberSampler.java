@@ -190,6 +190,7 @@ final class MemberSampler implements AutoCloseable {
     if (rareStatus.due(!repeated || member.answersWithTwoIds())) {
       poll(member.status, source::status);
     }
+    member.timingMeter.poll(member, source);
   }
 
   /**
@@ -273,6 +274,9 @@ final class MemberSampler implements AutoCloseable {
   private void pollMetrics() throws InterruptedException {
     ReadResult<MetricsReading> outcome = poll(member.metrics, metricsRequest::send);
     member.sizes.see(outcome);
+    if (!member.foreign()) {
+      leaders.see(outcome);
+    }
     if (member.stalls.see(outcome) >= policy.unusualStallNanos(member.heartbeatNanos())) {
       quiet.alarm();
     }

@@ -45,6 +45,9 @@ public interface MemberSource extends AutoCloseable {
   /** Commits a write to a key that changes nothing, and returns the store's revision. */
   ReadResult<Long> emptyWrite(String key);
 
+  /** Grants and revokes the shortest possible lease, and returns its length in seconds. */
+  ReadResult<Long> shortestLeaseSeconds();
+
   /** Makes a linearizable read and returns the store's revision. */
   ReadResult<Long> linearizableRead(String key);
 

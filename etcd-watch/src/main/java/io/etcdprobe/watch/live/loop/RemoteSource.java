@@ -267,6 +267,11 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
+  public ReadResult<Long> shortestLeaseSeconds() {
+    return overGrpc(grpc::shortestLeaseSeconds);
+  }
+
+  @Override
   public ReadResult<Long> linearizableRead(String key) {
     return overGrpc(() -> grpc.linearizableRead(key));
   }

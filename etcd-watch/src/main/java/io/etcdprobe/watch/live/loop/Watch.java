@@ -123,6 +123,9 @@ public final class Watch implements AutoCloseable {
             policy,
             heatmap,
             options.otherwise().timing().heartbeatNanos());
+    if (options.otherwise().assumed()) {
+      sampler.member.timingMeter.enable();
+    }
     sampler.start(options.intervals(endpoint), options.canary());
     if (endpoint.equals(options.endpoints().getFirst())) {
       local.start(sampler.threads, sampler.member);
@@ -289,7 +292,12 @@ public final class Watch implements AutoCloseable {
     ClusterWindow window = window(now, wall);
     WatchReadings readings =
         new WatchReadings(
-            window, members.listed(), members.unwatched(), leaders.term(), leaders.count());
+            window,
+            members.listed(),
+            members.unwatched(),
+            leaders.term(),
+            leaders.count(),
+            leaders.moveCount());
     trace.accept(readings);
     String first = options.endpoints().getFirst().toString();
     window.members().stream()
@@ -351,8 +359,9 @@ public final class Watch implements AutoCloseable {
         windows,
         membership,
         alarms,
-        options.otherwise(),
+        TimingMeter.common(members.met(), options.otherwise()),
         leaders.changes(),
+        leaders.moves(),
         Stream.concat(sharedLimits.ownDelay().recent(now).stream(), local.probeDelays().stream())
             .sorted(Comparator.comparingLong(delay -> delay.endNanos() - now))
             .toList(),

@@ -53,6 +53,7 @@ final class WatchedMember {
   final History<Long> puts = new History<>(KEPT, KEPT_NANOS);
   final History<Long> linearizable = new History<>(KEPT, KEPT_NANOS);
   final History<Long> serializable = new History<>(KEPT, KEPT_NANOS);
+  final TimingMeter timingMeter = new TimingMeter();
   final DailyStalls stalls;
   final DatabaseSizes sizes = new DatabaseSizes();
 
@@ -227,7 +228,8 @@ final class WatchedMember {
     return timing == null ? 10 * assumedHeartbeatNanos : timing.election().toNanos();
   }
 
-  private @Nullable ElectionTiming timing() {
+  /** Returns the timing in its start options; null if unknown. */
+  @Nullable ElectionTiming timing() {
     FlagsReading known = start;
     if (known != null && known.timing() != null) {
       return known.timing();

@@ -2,9 +2,14 @@ package io.etcdprobe.watch.live.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaderLogTest {
 
@@ -52,6 +57,124 @@ class LeaderLogTest {
     assertThat(log.term()).isEqualTo(2);
     assertThat(see("a", 3)).isTrue();
     assertThat(log.count()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void findsAMoveByTheVoteAndTheRequestInEitherOrder(boolean requestFirst) {
+    leadsWithoutRequests();
+    if (requestFirst) {
+      requests("a", 1, 1);
+    }
+    state("b", 5, "b", "b");
+    state("a", 5, "b", "b");
+    requests("a", 1, 1);
+
+    assertThat(log.moves()).hasSize(1).isEqualTo(log.changes());
+    assertThat(log.moveCount()).isEqualTo(1);
+  }
+
+  /** The request succeeds if it names the leader, or if its target wins an ordinary election. */
+  @Test
+  void countsAnElectionIfThePreviousLeaderDidNotVote() {
+    leadsWithoutRequests();
+    requests("a", 1, 1);
+    state("a", 5, "b", "0");
+
+    assertOneElection();
+  }
+
+  @Test
+  void countsAnElectionIfNoRequestSucceededOnThePreviousLeader() {
+    leadsWithoutRequests();
+    requests("b", 1, 0);
+    state("a", 5, "b", "b");
+    requests("a", 1, 0);
+    requests("b", 1, 1);
+
+    assertOneElection();
+  }
+
+  @Test
+  void countsAnElectionIfThePreviousLeaderSteppedDown() {
+    leadsWithoutRequests();
+    requests("a", 1, 1);
+    state("a", 4, "0", "a");
+    state("a", 5, "0", "b");
+    state("a", 5, "b", "b");
+
+    assertOneElection();
+  }
+
+  @Test
+  void countsAnElectionIfATermWasSkipped() {
+    leadsWithoutRequests();
+    requests("a", 1, 1);
+    state("a", 6, "b", "b");
+
+    assertOneElection();
+  }
+
+  @Test
+  void countsAnElectionIfThePreviousLeaderRestarted() {
+    leadsWithoutRequests();
+    state("a", 5, "b", "b");
+    requests("a", 2, 1);
+
+    assertOneElection();
+  }
+
+  @Test
+  void countsAnElectionLongAfterARequest() {
+    leadsWithoutRequests();
+    requests("a", 1, 1);
+    now += 60 * SECOND;
+    state("a", 5, "b", "b");
+
+    assertOneElection();
+  }
+
+  @Test
+  void excusesOneChangeForEachRequest() {
+    leadsWithoutRequests();
+    state("a", 5, "b", "b");
+    requests("a", 1, 1);
+    state("a", 6, "a", "a");
+    state("a", 7, "b", "b");
+
+    assertThat(log.count()).isEqualTo(3);
+    assertThat(log.moves()).containsExactly(log.changes().getFirst());
+  }
+
+  private void leadsWithoutRequests() {
+    state("a", 4, "0", "a");
+    state("a", 4, "a", "a");
+    requests("a", 1, 0);
+  }
+
+  private void assertOneElection() {
+    assertThat(log.count()).isEqualTo(1);
+    assertThat(log.moves()).isEmpty();
+  }
+
+  private void state(String member, long term, String leader, String vote) {
+    now += SECOND;
+    String role = member.equals(leader) ? "StateLeader" : "StateFollower";
+    log.see(
+        new RaftReading(member, term, 1, 1, leader, role, Map.of(), null, false, false, null, vote),
+        now);
+  }
+
+  private void requests(String member, double processStart, double succeeded) {
+    now += SECOND;
+    MetricsReading page =
+        new MetricsReading(
+            Map.of(EtcdMetric.PROCESS_START, processStart, EtcdMetric.LEADER_MOVES, succeeded),
+            Map.of(EtcdMetric.SERVER_ID, Map.of(member, 1.0)),
+            Map.of(),
+            Map.of(),
+            null);
+    log.see(ReadResult.answered(now, now, page));
   }
 
   private boolean see(String leader, long term) {

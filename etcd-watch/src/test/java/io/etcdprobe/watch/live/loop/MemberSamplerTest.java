@@ -106,6 +106,11 @@ class MemberSamplerTest {
     }
 
     @Override
+    public ReadResult<Long> shortestLeaseSeconds() {
+      return outcome(true, 2L);
+    }
+
+    @Override
     public ReadResult<Long> linearizableRead(String key) {
       quorum.incrementAndGet();
       if (!quorumAnswers) {

@@ -315,6 +315,11 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   @Override
+  public ReadResult<Long> shortestLeaseSeconds() {
+    return answered(2L);
+  }
+
+  @Override
   public ReadResult<Long> linearizableRead(String key) {
     if (recorded != null && hangsForSeconds() >= 0) {
       long start = clock.nanoTime();

@@ -166,6 +166,11 @@ class WatchFollowTest {
     }
 
     @Override
+    public ReadResult<Long> shortestLeaseSeconds() {
+      return outcome(id -> 2L);
+    }
+
+    @Override
     public ReadResult<Long> linearizableRead(String key) {
       return outcome(id -> 1L);
     }

@@ -71,6 +71,12 @@ public final class WatchLine {
     leader(before, after, changes);
     members(before, after, changes);
     unwatched(before, after, changes);
+    long moves = after.cluster().leaderMoves() - before.cluster().leaderMoves();
+    if (moves > 0) {
+      changes.add(
+          Quantity.count(
+              moves, "leader change was a planned move", "leader changes were planned moves"));
+    }
     FindingEvent.between(before, after, null).forEach(event -> changes.add(change(event)));
     return changes.stream().map(change -> line(after, change)).toList();
   }

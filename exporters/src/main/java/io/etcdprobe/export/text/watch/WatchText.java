@@ -96,12 +96,23 @@ public final class WatchText {
     sentence.append("; ").append(ReachabilityText.of(report));
     return sentence
         .append("; ")
-        .append(
-            cluster.leaderChanges() == 0
-                ? "no leader change"
-                : Quantity.count(cluster.leaderChanges(), "leader change", "leader changes"))
+        .append(leaderChanges(cluster))
         .append(" since the watch began")
         .toString();
+  }
+
+  /** Returns a phrase such as "1 leader change" or "no election and 2 planned leader moves". */
+  public static String leaderChanges(WatchReport.Cluster cluster) {
+    long moves = cluster.leaderMoves();
+    long others = cluster.leaderChanges() - moves;
+    if (moves == 0) {
+      return others == 0
+          ? "no leader change"
+          : Quantity.count(others, "leader change", "leader changes");
+    }
+    return (others == 0 ? "no election" : Quantity.count(others, "election", "elections"))
+        + " and "
+        + Quantity.count(moves, "planned leader move", "planned leader moves");
   }
 
   private void apiServers() {

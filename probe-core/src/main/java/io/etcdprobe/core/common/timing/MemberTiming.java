@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.etcdprobe.core.common.json.Keyed;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's timing and its source.
@@ -21,8 +22,8 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
    *
    * @param heartbeat heartbeat interval, nanoseconds
    * @param election election timeout, nanoseconds
-   * @param origin configured by how the member or the others were started, given to etcd-probe, or
-   *     assumed
+   * @param origin configured by how the member or the others were started, given to etcd-probe,
+   *     measured (only the election timeout, approximately), or assumed
    */
   public record Summary(Duration heartbeat, Duration election, Origin origin) {}
 
@@ -48,6 +49,11 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
     CONFIGURED,
     /** From the user's options. */
     GIVEN,
+    /**
+     * The election timeout was derived from the shortest lease that the members grant. The
+     * heartbeat interval is taken to be a tenth of it.
+     */
+    MEASURED,
     /** Unknown: etcd's defaults are assumed. */
     ASSUMED
   }
@@ -62,6 +68,22 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
    */
   private static final ElectionTiming LONGEST =
       new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
+
+  /**
+   * Returns the timing of a member whose shortest lease lasts so many seconds, or null if no etcd
+   * grants such a lease.
+   *
+   * <p>That lease lasts 1.5 election timeouts, rounded up to seconds (etcdserver/server.go,
+   * minTTL). So the election timeout is known to within 667ms, and the largest multiple of 500ms in
+   * that range is returned.
+   */
+  public static @Nullable MemberTiming ofShortestLease(long seconds) {
+    if (seconds < 1 || seconds > ElectionTiming.MAX_ELECTION.toSeconds() * 3 / 2) {
+      return null;
+    }
+    Duration election = Duration.ofMillis(500).multipliedBy(seconds * 4 / 3);
+    return new MemberTiming(new ElectionTiming(election.dividedBy(10), election), Origin.MEASURED);
+  }
 
   /** The timing that a member was started with. */
   public static MemberTiming configured(ElectionTiming timing) {
@@ -86,7 +108,12 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
    * assumed, the longest heartbeat interval in use.
    */
   public long surelyHeartbeatNanos() {
-    return assumed() ? LONGEST.heartbeatNanos() : timing.heartbeatNanos();
+    return switch (origin) {
+      case ASSUMED -> LONGEST.heartbeatNanos();
+      // etcd requires an election timeout of at least five heartbeat intervals.
+      case MEASURED -> timing.election().toNanos() / 5;
+      case CONFIGURED, GIVEN -> timing.heartbeatNanos();
+    };
   }
 
   /** Whether this timing is only assumed. */

@@ -176,7 +176,7 @@ final class Pauses {
     boolean replaced =
         led
             && atMost >= risk
-            && cluster.leaderChangesNanos().stream()
+            && cluster.electionsNanos().stream()
                 .anyMatch(
                     change -> change - (to - atMost) > 0 && change - to <= Thresholds.OUTAGE_NANOS);
     // A member that received a leader's message within (E-1)H does not take its place.

@@ -19,6 +19,7 @@ import io.etcdprobe.core.watch.window.WatchReadings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,13 +70,18 @@ public final class ClusterReport {
             .thenComparing(MemberReport::name));
     WatchReport.Cluster whole =
         new WatchReport.Cluster(
+            null,
+            Map.of(),
+            "",
             cluster,
             readings.term(),
             leader(window, readings.listed()),
             window.membership().known() ? window.voters() : 0,
             window.membership().learners(),
             window.membership().known() ? window.quorum() : 0,
-            readings.leaderChanges());
+            readings.leaderChanges(),
+            readings.leaderMoves(),
+            null);
     return new WatchReport(
         window.now(),
         status(findings, answered, overGrpc && !unproven),

@@ -55,6 +55,9 @@ public final class EtcdMetric {
    */
   public static final String HANDLED = "grpc_server_handled_total";
 
+  /** The MoveLeader requests of {@link #HANDLED} that succeeded. */
+  public static final String LEADER_MOVES = HANDLED + "{grpc_method=\"MoveLeader\"}";
+
   public static final String SENT = "grpc_server_msg_sent_total";
 
   /**

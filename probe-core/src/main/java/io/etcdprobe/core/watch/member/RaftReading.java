@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param walDir whether its command line has {@code --wal-dir}
  * @param serverSeconds the member's clock when it responded, whole seconds since the epoch, rounded
  *     down; null if unknown
+ * @param vote the member that it voted for in this term, "0" if none; empty if unknown
  */
 public record RaftReading(
     String memberId,
@@ -34,7 +35,8 @@ public record RaftReading(
     @Nullable ElectionTiming timing,
     boolean unsafe,
     boolean walDir,
-    @Nullable Long serverSeconds) {
+    @Nullable Long serverSeconds,
+    String vote) {
 
   /** Takes a copy of the map. */
   public RaftReading {
@@ -52,7 +54,7 @@ public record RaftReading(
       Map<String, Long> match,
       @Nullable ElectionTiming timing,
       boolean unsafe) {
-    this(memberId, term, commit, applied, leaderId, state, match, timing, unsafe, false, null);
+    this(memberId, term, commit, applied, leaderId, state, match, timing, unsafe, false, null, "");
   }
 
   /**
@@ -100,7 +102,8 @@ public record RaftReading(
   /** Returns the same state with the member's clock, in whole seconds since the epoch. */
   public RaftReading at(long seconds) {
     return new RaftReading(
-        memberId, term, commit, applied, leaderId, state, match, timing, unsafe, walDir, seconds);
+        memberId, term, commit, applied, leaderId, state, match, timing, unsafe, walDir, seconds,
+        vote);
   }
 
   /** Whether it leads. */

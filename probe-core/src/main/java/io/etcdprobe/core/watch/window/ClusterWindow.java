@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.window;
 
+import static java.util.function.Predicate.not;
+
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.watch.member.Alarm;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param alarms raised alarms
  * @param otherwise the timing of members that do not show their own
  * @param leaderChangesNanos when the leader changed, monotonic, oldest first
+ * @param leaderMovesNanos those of the leader changes that somebody requested with {@code etcdctl
+ *     move-leader}. A change is added only once that is proven, usually within a polling interval
  * @param probeDelays the recent delays of the probe itself, oldest first
  * @param clockStepNanos how far the prober's wall clock jumped lately, 0 if it did not
  * @param kubernetes what was read about API servers; null before the first result
@@ -40,6 +44,7 @@ public record ClusterWindow(
     List<Alarm> alarms,
     MemberTiming otherwise,
     List<Long> leaderChangesNanos,
+    List<Long> leaderMovesNanos,
     List<ProbeDelay> probeDelays,
     long clockStepNanos,
     @Nullable KubernetesReadings kubernetes,
@@ -66,6 +71,7 @@ public record ClusterWindow(
     comparison = Objects.requireNonNullElse(comparison, DataComparison.NONE);
     probeDelays = List.copyOf(probeDelays);
     leaderChangesNanos = List.copyOf(leaderChangesNanos);
+    leaderMovesNanos = List.copyOf(leaderMovesNanos);
   }
 
   /** How many members vote, as far as is known: see {@link Membership}. */
@@ -92,7 +98,7 @@ public record ClusterWindow(
     if (own != null) {
       return MemberTiming.configured(own);
     }
-    if (!otherwise.assumed()) {
+    if (!otherwise.assumed() && otherwise.origin() != MemberTiming.Origin.MEASURED) {
       return otherwise;
     }
     ElectionTiming common = null;
@@ -132,8 +138,16 @@ public record ClusterWindow(
     return sent == 0 ? OtherVoters.UNKNOWN : sent == 1 ? OtherVoters.NONE : OtherVoters.SOME;
   }
 
-  /** Whether the leader changed less than so long ago. */
-  public boolean electedWithin(long nanos) {
+  /** Returns the leader changes that were not planned moves: monotonic times, oldest first. */
+  public List<Long> electionsNanos() {
+    return leaderChangesNanos.stream().filter(not(leaderMovesNanos::contains)).toList();
+  }
+
+  /**
+   * Returns whether the leader changed less than so long ago. Planned moves count, because etcd
+   * drops proposals during those too (raft.go, stepLeader).
+   */
+  public boolean leaderChangedWithin(long nanos) {
     return leaderChangesNanos.stream().anyMatch(change -> nowNanos - change < nanos);
   }
 

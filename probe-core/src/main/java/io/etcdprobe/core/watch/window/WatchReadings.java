@@ -13,13 +13,15 @@ import java.util.Objects;
  * @param unwatched the parts of the cluster that are not watched, each with the reason
  * @param term the latest Raft term, 0 if none was seen
  * @param leaderChanges the number of leader changes since the watch began
+ * @param leaderMoves how many of them were planned moves
  */
 public record WatchReadings(
     ClusterWindow window,
     List<MemberInfo> listed,
     List<UnwatchedMember> unwatched,
     long term,
-    long leaderChanges) {
+    long leaderChanges,
+    long leaderMoves) {
 
   /** Copies the lists. */
   public WatchReadings {

@@ -179,7 +179,7 @@ class NotSeenTest {
 
   private static WatchReport report(ClusterWindow cluster) {
     return ClusterReport.of(
-        new WatchReadings(cluster, List.of(), List.of(), 5, 0),
+        new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
         Facts.of(cluster),
         List.of(),
         AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE));
@@ -203,7 +203,7 @@ class NotSeenTest {
 
     WatchReport report =
         ClusterReport.of(
-            new WatchReadings(cluster, List.of(), List.of(), 5, 0),
+            new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
             Facts.of(cluster),
             notice,
             AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));

@@ -578,6 +578,7 @@ public final class Samples {
         MemberTiming.given(ElectionTiming.DEFAULT),
         changes,
         List.of(),
+        List.of(),
         0,
         null,
         null,

@@ -39,7 +39,8 @@ public final class LoadRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
-    boolean elected = cluster.electedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
+    boolean elected =
+        cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
       if (metrics == null) {

@@ -115,7 +115,7 @@ public final class PauseRule implements MemberRule {
     ClusterWindow cluster = facts.window();
     if (cluster.voters() < 2
         || !cluster.leads(member)
-        || cluster.electedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS)) {
+        || cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS)) {
       return 0;
     }
     double failures =

@@ -28,7 +28,7 @@ import java.util.List;
  * {@code /debug/vars} stays live. Requests are evidence only if they were accepted and not
  * answered. Four leader changes in a quarter of an hour are etcd's own alert (mixin,
  * etcdHighNumberOfLeaderChanges). A rolling restart makes one for each member at most, which is
- * more in a cluster of five or seven.
+ * more in a cluster of five or seven. Planned moves do not count.
  */
 public final class RaftRule implements Rule {
 
@@ -54,20 +54,22 @@ public final class RaftRule implements Rule {
       }
     }
     long changes =
-        cluster.leaderChangesNanos().stream()
+        cluster.electionsNanos().stream()
             .filter(change -> cluster.nowNanos() - change <= FLAPPING_NANOS)
             .count();
     if (changes >= Math.max(FLAPPING, startedLately(cluster) + 1)) {
       suspicions.add(
           Suspicion.of(Finding.CLUSTER, Cause.LEADER_FLAPPING, Severity.WARNING)
-              .text("the leader changed " + changes + " times in the last 15 min")
+              .text("the cluster elected a leader " + changes + " times in the last 15m")
               .evidence("leader_changes", changes, "raft term")
               .advice(
                   "see the members' findings; if there are none, check "
                       + (cluster.disksUnseen().isEmpty()
                           ? ""
                           : "their disks, which are not seen, and ")
-                      + "the network between them"));
+                      + "the network between them")
+              // The latest change may still turn out to be a planned move.
+              .after(Thresholds.SETTLING_NANOS));
     }
     return suspicions;
   }

@@ -1,0 +1,132 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.Lookback;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the leader changes that were planned moves. Not thread-safe.
+ *
+ * <p>A change is a move only if the previous leader shows both of these:
+ *
+ * <ul>
+ *   <li>It voted for its successor in the very next term, and was not seen to step down before. A
+ *       leader ignores every vote request but that of a transfer (raft.go, Step, campaignTransfer).
+ *       The vote alone is not enough, because a leader that lost its quorum or restarted votes too.
+ *   <li>It completed a MoveLeader request at that time. The request alone is not enough, because it
+ *       also succeeds if it names the current leader, or if its target wins an ordinary election
+ *       while the leader's disk hangs (server.go, MoveLeader).
+ * </ul>
+ *
+ * <p>A leader that shuts down also transfers its leadership, but then shows neither.
+ */
+final class LeaderMoves {
+
+  /** A leader change from one term to the next. */
+  private record Change(String from, String to, long term, long nanos) {}
+
+  /** The MoveLeader requests that a process had completed, and when the metrics were requested. */
+  private record Counter(double processStart, double requests, long nanos) {}
+
+  /** A MoveLeader request that was completed between two monotonic times. */
+  private record Request(String member, long fromNanos, long toNanos) {
+
+    /** The change is noticed by polling, so its time is inexact. */
+    boolean matches(Change change) {
+      return member.equals(change.from)
+          && fromNanos - change.nanos <= Lookback.POLL_NANOS
+          && change.nanos - toNanos <= Lookback.POLL_NANOS;
+    }
+  }
+
+  private final int kept;
+  private final Map<String, Counter> counters = new HashMap<>();
+
+  private final List<Change> awaitingVote = new ArrayList<>();
+  private final List<Change> awaitingRequest = new ArrayList<>();
+  private final List<Request> requests = new ArrayList<>();
+  private final List<Long> times = new ArrayList<>();
+  private long count;
+
+  /** Keeps at most so many changes, requests and moves. */
+  LeaderMoves(int kept) {
+    this.kept = kept;
+  }
+
+  /** Adds a change of the leader that took exactly one term, unless the leader had stepped down. */
+  void consider(String from, String to, long term, long nanos) {
+    if (!from.equals(to)) {
+      add(awaitingVote, new Change(from, to, term, nanos));
+    }
+  }
+
+  /** Adds a member's Raft state. */
+  void see(RaftReading raft) {
+    for (Change change : List.copyOf(awaitingVote)) {
+      if (change.from.equals(raft.memberId()) && raft.term() >= change.term) {
+        awaitingVote.remove(change);
+        if (raft.term() == change.term && raft.vote().equals(change.to)) {
+          add(awaitingRequest, change);
+          match();
+        }
+      }
+    }
+  }
+
+  /** Adds a member's metrics. */
+  void see(ReadResult<MetricsReading> result) {
+    MetricsReading page = result.answer();
+    if (page == null) {
+      return;
+    }
+    Counter now =
+        new Counter(
+            page.value(EtcdMetric.PROCESS_START),
+            page.values().getOrDefault(EtcdMetric.LEADER_MOVES, 0.0),
+            result.startNanos());
+    Counter before = counters.put(page.memberId(), now);
+    if (before != null && Double.compare(before.processStart, now.processStart) == 0) {
+      for (int i = 0; i < Math.min(kept, now.requests - before.requests); i++) {
+        add(requests, new Request(page.memberId(), before.nanos, result.endNanos()));
+      }
+      match();
+    }
+  }
+
+  /** Pairs changes with requests. Each request accounts for one change at most. */
+  private void match() {
+    for (Change change : List.copyOf(awaitingRequest)) {
+      Request request =
+          requests.stream().filter(each -> each.matches(change)).findFirst().orElse(null);
+      if (request != null) {
+        requests.remove(request);
+        awaitingRequest.remove(change);
+        add(times, change.nanos);
+        count++;
+      }
+    }
+  }
+
+  private <T> void add(List<T> list, T element) {
+    if (list.size() == kept) {
+      list.removeFirst();
+    }
+    list.add(element);
+  }
+
+  /** Returns the times of the latest moves, as given to {@link #consider}. */
+  List<Long> times() {
+    return List.copyOf(times);
+  }
+
+  /** Returns the number of all moves. */
+  long count() {
+    return count;
+  }
+}

@@ -1,0 +1,59 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the election timeout of a member that does not show it, once for each of its processes.
+ * See {@link MemberTiming#ofShortestLease}. One thread measures, and any thread may read.
+ */
+final class TimingMeter {
+
+  private volatile boolean enabled;
+  private volatile @Nullable MemberTiming timing;
+
+  /** The start time of the process that was measured; NaN if it shows none. */
+  private @Nullable Double process;
+
+  /** Allows measurements. They are not needed if the user gave the timing. */
+  void enable() {
+    enabled = true;
+  }
+
+  /** Measures if needed. That is a write, so it happens only while test writes succeed. */
+  void poll(WatchedMember member, MemberSource source) {
+    if (!enabled || !member.ready() || !member.puts.answers() || member.timing() != null) {
+      return;
+    }
+    MetricsReading page = member.metrics.last();
+    double start = page == null ? Double.NaN : page.value(EtcdMetric.PROCESS_START);
+    if (process != null && Double.compare(process, start) == 0) {
+      return;
+    }
+    ReadResult<Long> lease = source.shortestLeaseSeconds();
+    Long seconds = lease.answer();
+    timing = seconds == null ? null : MemberTiming.ofShortestLease(seconds);
+    ReadError error = lease.error();
+    if (error == null || error.kind() != ReadError.Kind.TIMEOUT) {
+      process = start;
+    }
+  }
+
+  /** Returns the timing that all measured members agree on, or else {@code otherwise}. */
+  static MemberTiming common(Collection<WatchedMember> members, MemberTiming otherwise) {
+    List<MemberTiming> measured =
+        members.stream()
+            .map(member -> member.timingMeter.timing)
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    return measured.size() == 1 ? measured.getFirst() : otherwise;
+  }
+}

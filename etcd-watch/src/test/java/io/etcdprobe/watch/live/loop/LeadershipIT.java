@@ -1,0 +1,123 @@
+package io.etcdprobe.watch.live.loop;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.watch.client.access.Access;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Planned leader moves and the measured election timeout, on real members. */
+class LeadershipIT {
+
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  static List<EtcdBuild> builds() {
+    return EtcdBuild.all();
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @MethodSource("builds")
+  void tellsPlannedMovesFromAnElection(EtcdBuild build) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3);
+        MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT)) {
+      cluster.lead(0);
+      List<URI> endpoints = cluster.members().stream().map(EtcdMember::endpoint).toList();
+      try (Watch watch = Watch.start(options(endpoints), sources::source, null)) {
+        until(watch, "all members respond", _ -> watch.ready());
+        // On a busy machine a move may go unrecognized, so the leadership is moved until one is.
+        AtomicInteger next = new AtomicInteger();
+        await("a move is recognized")
+            .pollInSameThread()
+            .pollInterval(INTERVAL.multipliedBy(4))
+            .until(() -> {
+              if (watch.judge().cluster().leaderMoves() > 0) {
+                return true;
+              }
+              cluster.lead(next.incrementAndGet() % 3);
+              return false;
+            });
+        int leader = next.get() % 3;
+        WatchReport.Cluster before = watch.judge().cluster();
+
+        // This request succeeds and moves nothing. It must not excuse the election after it.
+        cluster.lead(leader);
+        EtcdMember paused = cluster.member(leader);
+        paused.halt();
+        until(
+            watch,
+            "an election",
+            report -> report.cluster().leaderChanges() > before.leaderChanges());
+        paused.resume();
+        WatchReport last =
+            until(
+                watch,
+                "it follows",
+                report ->
+                    report.members().stream()
+                        .anyMatch(member ->
+                            member.name().equals(paused.name())
+                                && member.reachable()
+                                && member.role().equals("follower")));
+
+        assertThat(last.cluster().leaderMoves()).isEqualTo(before.leaderMoves());
+      }
+    }
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @MethodSource("builds")
+  void measuresAnElectionTimeoutFromTheEnvironment(EtcdBuild build) throws Exception {
+    build.require();
+    String client = "http://127.0.0.1:" + FreePorts.one();
+    String peer = "http://127.0.0.1:" + FreePorts.one();
+    ProcessBuilder command =
+        new ProcessBuilder(
+                EtcdMember.command(build, "m1", data.resolve("m1"), client, peer, "m1=" + peer))
+            .redirectErrorStream(true)
+            .redirectOutput(data.resolve("log").toFile());
+    command.environment().put("ETCD_HEARTBEAT_INTERVAL", "250");
+    command.environment().put("ETCD_ELECTION_TIMEOUT", "5000");
+    Process etcd = command.start();
+    try (MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT)) {
+      EtcdMember.awaitHealthy(client);
+      try (Watch watch = Watch.start(options(List.of(URI.create(client))), sources::source, null)) {
+        until(watch, "a measured timing", _ -> !watch.timing().assumed());
+
+        assertThat(watch.timing().origin()).isEqualTo(MemberTiming.Origin.MEASURED);
+        assertThat(watch.timing().timing().election()).hasSeconds(5);
+      }
+    } finally {
+      etcd.destroyForcibly().waitFor();
+    }
+  }
+
+  private static WatchOptions options(List<URI> endpoints) {
+    return new WatchOptions(endpoints, INTERVAL, new Canary("canary", true), false, null);
+  }
+
+  private static WatchReport until(Watch watch, String what, Predicate<WatchReport> condition) {
+    return await(what).pollInSameThread().pollInterval(INTERVAL).until(watch::judge, condition);
+  }
+}
