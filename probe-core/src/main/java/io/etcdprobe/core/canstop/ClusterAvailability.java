@@ -1,9 +1,11 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param version the minor version that the members have agreed on, such as 3.5; null if unknown
  * @param comparing whether the members' data is being compared by hash
  * @param hold the latest read of the hold; null unless a can-stop command has just asked
+ * @param kubernetes its API servers; null if it has no Kubernetes data, or their keys may not be
+ *     read
  */
 public record ClusterAvailability(
     @Nullable String listError,
@@ -25,7 +29,31 @@ public record ClusterAvailability(
     List<Alarm> alarms,
     @Nullable String version,
     boolean comparing,
-    @Nullable HoldReading hold) {
+    @Nullable HoldReading hold,
+    @Nullable KubernetesState kubernetes) {
+
+  /**
+   * The Kubernetes API servers that use the cluster.
+   *
+   * @param time when the latest successful read of their keys was requested, UTC; null if there was
+   *     none
+   * @param error why the latest read failed; null if it did not
+   * @param apiServers those that have a key, and those on a member's node that had one
+   * @param started when each member's process started, UTC, by member ID; absent without its
+   *     metrics
+   */
+  public record KubernetesState(
+      @Nullable Instant time,
+      @Nullable String error,
+      List<ApiServer> apiServers,
+      Map<String, Instant> started) {
+
+    /** Copies the collections. */
+    public KubernetesState {
+      apiServers = List.copyOf(apiServers);
+      started = Map.copyOf(started);
+    }
+  }
 
   /**
    * One read of the key behind can-stop --hold.
@@ -46,7 +74,8 @@ public record ClusterAvailability(
   public ClusterAvailability with(String id, FreeSpace free) {
     List<MemberAvailability> all =
         members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
-    return new ClusterAvailability(listError, all, alarmsSeen, alarms, version, comparing, hold);
+    return new ClusterAvailability(
+        listError, all, alarmsSeen, alarms, version, comparing, hold, kubernetes);
   }
 
   /** The members that vote, also those that do not serve. */

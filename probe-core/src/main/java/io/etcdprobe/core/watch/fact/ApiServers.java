@@ -5,6 +5,7 @@ import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
+import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,18 +24,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all those that have a key, and those on a member's node whose key has expired since the
  *     watch began. Empty if the keys cannot be read
+ * @param bypassed the IDs of the failing members whose node's API server still renews its key, so
+ *     that it must have other members' endpoints too
  */
-public record ApiServers(List<ApiServer> all) {
+public record ApiServers(List<ApiServer> all, Set<String> bypassed) {
 
-  /** Copies the list. */
+  /** Copies the collections. */
   public ApiServers {
     all = List.copyOf(all);
+    bypassed = Set.copyOf(bypassed);
   }
 
   static ApiServers of(ClusterWindow cluster) {
     KubernetesReadings readings = cluster.kubernetes();
     if (readings == null) {
-      return new ApiServers(List.of());
+      return new ApiServers(List.of(), Set.of());
     }
     Map<String, ApiServerKeys.Key> keys = new HashMap<>();
     readings.keys().forEach(key -> keys.put(key.address(), key));
@@ -53,7 +59,23 @@ public record ApiServers(List<ApiServer> all) {
               key == null ? 0 : key.version()));
     }
     all.sort(Comparator.comparing(ApiServer::displayName));
-    return new ApiServers(all);
+    return new ApiServers(
+        all,
+        cluster.members().stream()
+            .filter(member -> all.stream().anyMatch(server -> bypasses(server, member, cluster)))
+            .map(MemberWindow::id)
+            .collect(Collectors.toSet()));
+  }
+
+  private static boolean bypasses(ApiServer server, MemberWindow member, ClusterWindow cluster) {
+    Instant renewed = server.renewed();
+    if (renewed == null || !member.id().equals(server.memberId())) {
+      return false;
+    }
+    List<ReadResult<Long>> reads = member.canary().linearizable();
+    int failures = Lookback.failures(reads);
+    return failures > 0
+        && renewed.isAfter(cluster.instantAt(reads.get(reads.size() - failures).endNanos()));
   }
 
   /**
@@ -75,12 +97,17 @@ public record ApiServers(List<ApiServer> all) {
     return latest;
   }
 
-  /** Returns the API server on a member's node, even if its key has expired. */
+  /**
+   * Returns the API server that fails together with a member: the one on its node, even if its key
+   * has expired, unless it is seen to work without that member.
+   */
   public Optional<ApiServer> on(MemberWindow member) {
-    return all.stream().filter(server -> member.id().equals(server.memberId())).findFirst();
+    return all.stream()
+        .filter(server -> member.id().equals(server.memberId()) && !bypassed.contains(member.id()))
+        .findFirst();
   }
 
-  /** Returns whether a member's node has an API server and no other API server is alive. */
+  /** Returns whether an API server fails together with a member, and no other one is alive. */
   public boolean onlyOn(MemberWindow member) {
     return on(member).isPresent()
         && all.stream().noneMatch(other -> other.alive() && !member.id().equals(other.memberId()));

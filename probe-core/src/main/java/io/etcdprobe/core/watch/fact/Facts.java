@@ -56,6 +56,14 @@ public record Facts(
     return readings != null && readings.served();
   }
 
+  /**
+   * Returns whether it is critical that a member is out: the cluster can lose no other voter, or
+   * its node runs the only Kubernetes API server.
+   */
+  public boolean cannotSpare(MemberWindow member) {
+    return (!member.learner() && quorum.margin() <= 0) || apiServers.onlyOn(member);
+  }
+
   /** Returns the facts of a member of the window. */
   public MemberFacts of(MemberWindow member) {
     return members.stream().filter(facts -> facts.member().is(member)).findFirst().orElseThrow();

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
+import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
 import io.etcdprobe.core.canstop.EtcdVersion;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
@@ -13,6 +14,7 @@ import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LinkHeartbeats;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
@@ -23,10 +25,13 @@ import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.member.V2Store;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +92,8 @@ public final class AvailabilityFacts {
         List.copyOf(RaisedAlarms.of(facts.window()).keySet()),
         builder.clusterVersion(),
         inspection.hashing(),
-        builder.hold());
+        builder.hold(),
+        builder.kubernetes());
   }
 
   private @Nullable MemberWindow watched(MemberInfo info) {
@@ -144,6 +150,40 @@ public final class AvailabilityFacts {
         window.instantAt(read.startNanos()),
         held == null ? null : held.orElse(null),
         error == null ? null : error.text());
+  }
+
+  private @Nullable KubernetesState kubernetes() {
+    KubernetesReadings readings = window.kubernetes();
+    ReadResult<ApiServerKeys> latest = readings == null ? null : readings.latest();
+    ReadError error = readings == null ? null : readings.error();
+    boolean pending = latest == null && (error == null || error.ofMember());
+    if (!pending && !facts.servesKubernetes()) {
+      return null;
+    }
+    Map<String, Instant> started = new HashMap<>();
+    window
+        .members()
+        .forEach(member -> started(member).ifPresent(at -> started.put(member.id(), at)));
+    return new KubernetesState(
+        latest == null ? null : window.instantAt(latest.startNanos()),
+        error == null ? null : error.text(),
+        facts.apiServers().all(),
+        started);
+  }
+
+  /** Takes the uptime from the member's own clock, which may differ from the probe's. */
+  private Optional<Instant> started(MemberWindow member) {
+    ReadResult<MetricsReading> latest =
+        member.metrics().isEmpty() ? null : member.metrics().getLast();
+    MetricsReading page = latest == null ? null : latest.answer();
+    Long seconds = page == null ? null : page.serverSeconds();
+    if (latest == null || page == null || seconds == null) {
+      return Optional.empty();
+    }
+    double uptime = seconds - page.value(EtcdMetric.PROCESS_START);
+    return Double.isNaN(uptime)
+        ? Optional.empty()
+        : Optional.of(window.instantAt(latest.endNanos() - (long) (uptime * Lookback.SECOND)));
   }
 
   private MemberAvailability member(MemberInfo info, Service service) {

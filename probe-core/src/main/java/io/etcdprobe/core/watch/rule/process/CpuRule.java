@@ -43,9 +43,10 @@ public final class CpuRule implements MemberRule {
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
     RaftReading last = Lookback.last(member.raft());
     boolean led = last != null && last.leads() && cluster.leader().isEmpty();
-    boolean noneToSpare = !member.learner() && facts.quorum().margin() <= 0;
     return Suspicion.of(
-            member, Cause.CPU_STARVED, led || noneToSpare ? Severity.CRITICAL : Severity.WARNING)
+            member,
+            Cause.CPU_STARVED,
+            led || facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
             (Lookback.failures(member.raft()) > 1
                     ? "it accepts connections and has answered nothing for %s: the process is"

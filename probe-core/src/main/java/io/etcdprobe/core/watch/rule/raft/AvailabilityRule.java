@@ -57,11 +57,11 @@ public final class AvailabilityRule implements Rule {
       } else if (error != null && neverResolved(member, cluster, error)) {
         suspicions.add(refusesUs(member, cluster));
       } else if (error != null) {
-        suspicions.add(downSuspicion(member, cluster, error, quorum, answered));
+        suspicions.add(downSuspicion(member, facts, error, answered));
       } else if (facts.of(member).misconfigured()) {
         suspicions.add(refusesUs(member, cluster));
       } else if (facts.of(member).cutOff()) {
-        suspicions.add(cutOff(member, cluster, quorum));
+        suspicions.add(cutOff(member, facts));
       }
     }
     for (MemberInfo member : cluster.membership().unwatched()) {
@@ -111,15 +111,14 @@ public final class AvailabilityRule implements Rule {
    * @param answered whether any member answers. If none does, the probe's own network may be why
    */
   private static Suspicion downSuspicion(
-      MemberWindow member,
-      ClusterWindow cluster,
-      ReadError error,
-      Quorum quorum,
-      boolean answered) {
+      MemberWindow member, Facts facts, ReadError error, boolean answered) {
+    ClusterWindow cluster = facts.window();
+    Quorum quorum = facts.quorum();
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
-    boolean noneToSpare = !member.learner() && quorum.margin() <= 0;
     return Suspicion.of(
-            member, Cause.MEMBER_DOWN, noneToSpare ? Severity.CRITICAL : Severity.WARNING)
+            member,
+            Cause.MEMBER_DOWN,
+            facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
             "it has not answered for %s (%s); %s"
                 .formatted(
@@ -174,12 +173,13 @@ public final class AvailabilityRule implements Rule {
         .after(Thresholds.LASTING_NANOS);
   }
 
-  private static Suspicion cutOff(MemberWindow member, ClusterWindow cluster, Quorum quorum) {
+  private static Suspicion cutOff(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
     String leader = cluster.leader().map(MemberWindow::name).orElse("another");
     return Suspicion.of(
             member,
             Cause.NETWORK_PARTITION,
-            !member.learner() && quorum.margin() <= 0 ? Severity.CRITICAL : Severity.WARNING)
+            facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
             "it answers but has no leader, while the others follow "
                 + leader

@@ -1,0 +1,94 @@
+package io.etcdprobe.cli.canstop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads hand-written keys of API servers from real members. */
+class ApiServersIT {
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  private static String watch(String... options) {
+    return ProbeProcess.inside(
+            Stream.concat(Stream.of("watch", "--for=3s", "--once"), Stream.of(options))
+                .toArray(String[]::new))
+        .out();
+  }
+
+  @Concurrent
+  @Test
+  void refusesToStopTheOnlyApiServer() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      String endpoints = "--endpoints=" + cluster.endpoints();
+      // All members are on 127.0.0.1, so give m2 an address of its own.
+      EtcdMember second = cluster.member(1);
+      String peer = second.flag("--initial-advertise-peer-urls");
+      second.ctl(
+          "member",
+          "update",
+          second.id(),
+          "--peer-urls=" + peer + "," + peer.replace("127.0.0.1", "127.0.0.2"));
+      second.ctl("put", "/registry/masterleases/127.0.0.2", "");
+
+      Result only = ProbeProcess.inside("can-stop", "m2", endpoints);
+      assertThat(only.status()).isEqualTo(2);
+      assertThat(only.out())
+          .startsWith("no: m2: its node runs the only live Kubernetes API server");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void findsOpenShiftsKeysOnlyWithPermission() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
+      EtcdMember member = cluster.member(0);
+      member.ctl("put", "/kubernetes.io/masterleases/10.0.0.9", "");
+      member.ctl("user", "add", "root:root");
+      member.ctl("user", "grant-role", "root", "root");
+      member.ctl("user", "add", "probe:probe");
+      member.ctl("role", "add", "probe");
+      member.ctl("user", "grant-role", "probe", "probe");
+      member.ctl("role", "grant-permission", "probe", "--prefix", "readwrite", "etcd-probe/");
+      member.ctl("auth", "enable");
+      Path password = Files.writeString(data.resolve("password"), "probe");
+      String[] login = {
+        "--endpoints=" + member.url(), "--user=probe", "--password-file=" + password
+      };
+
+      assertThat(watch(login)).contains("m1").doesNotContain("Kubernetes", "masterleases");
+
+      member.ctl(
+          "--user=root:root",
+          "role",
+          "grant-permission",
+          "probe",
+          "--prefix",
+          "read",
+          "/kubernetes.io/masterleases/");
+      assertThat(watch(login)).contains("Kubernetes API servers: 10.0.0.9\n");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void recognizesKubernetesWithoutTheEndpointReconciler() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
+      cluster.member(0).ctl("put", "/registry/namespaces/kube-system", "");
+
+      assertThat(watch("--endpoints=" + cluster.endpoints()))
+          .contains("Kubernetes API servers: none seen\n");
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package io.etcdprobe.core.canstop;
+
+import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
+import io.etcdprobe.core.watch.member.ApiServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that Kubernetes keeps a working API server. One that shares a node with a member is
+ * assumed to stop working with it, because kubeadm gives it only that member's endpoint.
+ */
+final class ApiServerCheck {
+
+  /**
+   * An API server has one gRPC connection for each resource, and each reconnects with its own
+   * backoff. Requests waited up to this long after a member was back.
+   */
+  private static final Duration RECONNECT = Duration.ofSeconds(16);
+
+  /** The backoff grows with the outage, up to 120s plus 20% (gRPC: doc/connection-backoff.md). */
+  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(144);
+
+  /** Writes are 10s apart, so the third one shows that a key is older than {@link #RECONNECT}. */
+  private static final int SETTLED_WRITES = 3;
+
+  private ApiServerCheck() {}
+
+  /**
+   * Returns the reasons against the stop.
+   *
+   * @param notBefore readings that were requested earlier prove nothing; {@link Instant#MIN} to
+   *     accept any
+   */
+  static List<StopReason> check(
+      Instant now, ClusterAvailability cluster, MemberAvailability member, Instant notBefore) {
+    KubernetesState kubernetes = cluster.kubernetes();
+    // Under an alarm no API server can renew its key, and the stop may be the cure. The quorum
+    // check already says that a cluster of one is unavailable meanwhile.
+    if (kubernetes == null || !cluster.alarms().isEmpty() || cluster.members().size() == 1) {
+      return List.of();
+    }
+    if (before(kubernetes.time(), notBefore)) {
+      String error = kubernetes.error();
+      return List.of(
+          StopReason.unknown(
+              error == null
+                  ? "the keys of Kubernetes API servers have not been read yet"
+                  : "the keys of Kubernetes API servers could not be read: " + error,
+              null));
+    }
+    List<ApiServer> servers = kubernetes.apiServers();
+    if (servers.stream().allMatch(server -> server.memberId() == null)) {
+      return List.of();
+    }
+    ApiServer own = on(member, servers);
+    boolean losesOne = own != null && own.alive();
+    List<StopReason> reasons = new ArrayList<>();
+    if (losesOne) {
+      remaining(member, servers, notBefore).ifPresent(reasons::add);
+    }
+    for (MemberAvailability other : cluster.members()) {
+      if (member.serves() && other.serves() && !other.equals(member)) {
+        reconnecting(now, other, kubernetes, losesOne).ifPresent(reasons::add);
+      }
+    }
+    return reasons;
+  }
+
+  /** A key outlives a dead API server, so only a renewal proves that one is alive. */
+  private static Optional<StopReason> remaining(
+      MemberAvailability member, List<ApiServer> servers, Instant notBefore) {
+    List<ApiServer> others =
+        servers.stream().filter(server -> server.alive() && !isOn(member, server)).toList();
+    if (others.isEmpty()) {
+      return Optional.of(
+          StopReason.no(
+              "its node runs the only live Kubernetes API server",
+              "start another one first, or plan downtime"));
+    }
+    if (others.stream().allMatch(server -> before(server.renewed(), notBefore))) {
+      String names = others.stream().map(ApiServer::displayName).collect(Collectors.joining(", "));
+      return Optional.of(
+          StopReason.unknown(
+              "its node runs a Kubernetes API server, and no other one (%s) has renewed its lease since you asked"
+                  .formatted(names),
+              null));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a reason if the API server beside another member may still wait for its connections.
+   * After a long outage its key has expired, and the wait counts from the return of the key.
+   *
+   * @param losesOne whether the stop takes an API server away
+   */
+  private static Optional<StopReason> reconnecting(
+      Instant now, MemberAvailability other, KubernetesState kubernetes, boolean losesOne) {
+    Instant started = kubernetes.started().get(String.valueOf(other.id()));
+    boolean restarted = started != null && now.isBefore(started.plus(LONGEST_BACKOFF));
+    ApiServer server = on(other, kubernetes.apiServers());
+    String advice = "ask again with --wait 3m";
+    if (server == null) {
+      // Its key may have expired before the watch began.
+      return restarted && losesOne
+          ? Optional.of(
+              StopReason.unknown(
+                  other.name() + " has just restarted, and no API server is back on its node",
+                  advice))
+          : Optional.empty();
+    }
+    boolean waits =
+        started == null
+            ? server.alive() && server.writes() < SETTLED_WRITES
+            : now.isBefore(started.plus(RECONNECT))
+                || (restarted && server.writes() < SETTLED_WRITES);
+    return waits
+        ? Optional.of(
+            StopReason.no(
+                "the API server on %s may still be reconnecting after a restart"
+                    .formatted(other.name()),
+                advice))
+        : Optional.empty();
+  }
+
+  private static boolean before(@Nullable Instant time, Instant notBefore) {
+    return Objects.requireNonNullElse(time, Instant.MIN).isBefore(notBefore);
+  }
+
+  /** Prefers a live one, because an API server may have moved to another address of its node. */
+  private static @Nullable ApiServer on(MemberAvailability member, List<ApiServer> servers) {
+    return servers.stream()
+        .filter(server -> isOn(member, server))
+        .max(Comparator.comparing(ApiServer::alive))
+        .orElse(null);
+  }
+
+  private static boolean isOn(MemberAvailability member, ApiServer server) {
+    return server.memberId() != null && server.memberId().equals(member.id());
+  }
+}

@@ -1,0 +1,150 @@
+package io.etcdprobe.core.canstop;
+
+import static io.etcdprobe.core.canstop.Clusters.change;
+import static io.etcdprobe.core.canstop.Clusters.healthy;
+import static io.etcdprobe.core.canstop.Clusters.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
+import io.etcdprobe.core.canstop.MemberAvailability.Service;
+import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.ApiServer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ApiServerCheckTest {
+
+  private static final Instant QUESTION = Instant.EPOCH;
+  private static final Instant NOW = QUESTION.plusSeconds(10);
+
+  /** Takes a member's number, or 0 for another node. */
+  private static ApiServer server(int node, long writes, Instant renewed) {
+    return new ApiServer(
+        "10.0.0." + node,
+        node == 0 ? null : "m" + node,
+        node == 0 ? null : "a" + node,
+        writes > 0,
+        writes > 0 ? renewed : null,
+        writes);
+  }
+
+  private static ApiServer live(int node) {
+    return server(node, 100, NOW);
+  }
+
+  /** Returns three members, of which m3 has run for some seconds and the others for a day. */
+  private static ClusterAvailability cluster(long uptime, ApiServer... servers) {
+    Instant yesterday = NOW.minusSeconds(86_400);
+    return with(
+        healthy(3),
+        "kubernetes",
+        new KubernetesState(
+            NOW,
+            null,
+            List.of(servers),
+            Map.of("a1", yesterday, "a2", yesterday, "a3", NOW.minusSeconds(uptime))));
+  }
+
+  private static ClusterAvailability cluster(ApiServer... servers) {
+    return cluster(86_400, servers);
+  }
+
+  private static String check(ClusterAvailability cluster, String member) {
+    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), QUESTION).stream()
+        .map(reason -> reason.verdict().key() + ": " + reason.text())
+        .collect(Collectors.joining("; "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart", "defrag", "remove", "upgrade=3.5.31"})
+  void refusesToStopTheOnlyLiveApiServer(String purpose) {
+    ClusterAvailability cluster = cluster(live(1), server(2, 0, NOW));
+
+    StopAnswer answer =
+        StopJudge.judge(NOW, cluster, cluster.find("m1").getFirst(), StopPurpose.parse(purpose));
+
+    assertThat(answer.verdict()).isEqualTo(StopVerdict.NO);
+    assertThat(answer.reasons().getFirst().text())
+        .isEqualTo("its node runs the only live Kubernetes API server");
+    assertThat(check(cluster, "m2")).isEmpty();
+    assertThat(check(cluster, "m3")).isEmpty();
+  }
+
+  @Test
+  void needsARenewalByAnotherApiServerAfterTheQuestion() {
+    ApiServer perhapsDead = server(2, 100, QUESTION.minusSeconds(1));
+
+    assertThat(check(cluster(live(1), perhapsDead), "m1"))
+        .startsWith("unknown: ")
+        .contains("no other one (m2) has renewed");
+    assertThat(check(cluster(live(1), perhapsDead, live(3)), "m1")).isEmpty();
+    assertThat(check(cluster(live(1), live(0)), "m1")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The key survived a short outage.
+    "15, 100, no",
+    "16, 100, ''",
+    // The key expired, and is not back or has just come back.
+    "60, 0, no",
+    "60, 2, no",
+    "60, 3, ''",
+    // No backoff lasts this long.
+    "144, 0, ''"
+  })
+  void waitsForTheApiServerOfARestartedMember(long uptime, long writes, String verdict) {
+    ClusterAvailability cluster = cluster(uptime, live(1), live(2), server(3, writes, NOW));
+
+    assertThat(check(cluster, "m1"))
+        .isEqualTo(
+            verdict.isEmpty()
+                ? ""
+                : "no: the API server on m3 may still be reconnecting after a restart");
+    assertThat(check(cluster, "m3")).isEmpty();
+  }
+
+  @Test
+  void waitsForAnApiServerWhoseKeyExpiredBeforeTheQuestion() {
+    assertThat(check(cluster(60, live(1), live(2)), "m1"))
+        .isEqualTo("unknown: m3 has just restarted, and no API server is back on its node");
+    assertThat(check(cluster(144, live(1), live(2)), "m1")).isEmpty();
+  }
+
+  @Test
+  void ignoresApiServersOnOtherNodes() {
+    assertThat(check(cluster(1, server(0, 1, QUESTION.minusSeconds(9))), "m1")).isEmpty();
+    assertThat(check(cluster(1), "m1")).isEmpty();
+    assertThat(check(healthy(3), "m1")).isEmpty();
+  }
+
+  @Test
+  void doesNotBlockACure() {
+    ClusterAvailability full =
+        with(cluster(live(1)), "alarms", List.of(new Alarm("a1", Alarm.NOSPACE)));
+    ClusterAvailability down =
+        change(
+            cluster(1, server(1, 0, NOW), live(3)),
+            "m1",
+            "service",
+            new Service(ServingState.DOWN, null, null));
+
+    assertThat(check(full, "m1")).isEmpty();
+    assertThat(check(down, "m1")).isEmpty();
+  }
+
+  @Test
+  void isUnknownWithoutACurrentRead() {
+    KubernetesState stale =
+        new KubernetesState(QUESTION.minusSeconds(1), "timed out", List.of(live(0)), Map.of());
+
+    assertThat(check(with(healthy(3), "kubernetes", stale), "m1"))
+        .isEqualTo("unknown: the keys of Kubernetes API servers could not be read: timed out");
+  }
+}
