@@ -146,6 +146,12 @@ public enum Cause implements Keyed {
       "settings differ between members",
       "give all members the same version and flags, and restart one at a time when etcd-probe"
           + " can-stop allows it"),
+  /** The revision went back, so clients' watches and caches no longer match the data. */
+  REVISION_WENT_BACK(
+      "revision went back",
+      "restart the clients that watch keys, or restore again with etcdutl snapshot restore"
+          + " --bump-revision 1000000000 --mark-compacted"),
+
   /** An alarm is raised. */
   ALARM(
       "alarm",

@@ -6,6 +6,7 @@ import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
 import io.etcdprobe.core.watch.rule.database.DivergenceRule;
 import io.etcdprobe.core.watch.rule.database.MaintenanceRule;
 import io.etcdprobe.core.watch.rule.database.QuotaRule;
+import io.etcdprobe.core.watch.rule.database.RevisionRule;
 import io.etcdprobe.core.watch.rule.disk.DiskHangRule;
 import io.etcdprobe.core.watch.rule.disk.DiskSlowRule;
 import io.etcdprobe.core.watch.rule.disk.DiskStallRule;
@@ -57,6 +58,7 @@ public final class Rules {
           new QuotaRule(),
           new CompactionRule(),
           new DivergenceRule(),
+          new RevisionRule(),
           new LoadRule(),
           new ClockRule(),
           new CertificateRule(),

@@ -16,6 +16,7 @@ import static io.etcdprobe.core.finding.Cause.NOT_SERVING;
 import static io.etcdprobe.core.finding.Cause.NO_LEADER;
 import static io.etcdprobe.core.finding.Cause.OVERLOAD;
 import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
+import static io.etcdprobe.core.finding.Cause.REVISION_WENT_BACK;
 import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
 import static io.etcdprobe.core.finding.Cause.SLOW_REQUESTS;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.BLOCKED_ON_DISK;
@@ -159,6 +160,8 @@ public final class SuppressionTable {
               .on(CLUSTER)
               .lingering()
               .because("requests fail without a leader and during a restore"),
+          row(Set.of(REVISION_WENT_BACK), Set.of(MAINTENANCE))
+              .because("both report the same restore"),
           row(Set.of(SHARED_STALL), union(BACKLOG, ANY_SLOW))
               .on(CLUSTER)
               .when(CAUSE_IS_WARNING)

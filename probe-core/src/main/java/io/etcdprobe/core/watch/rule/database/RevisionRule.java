@@ -1,0 +1,158 @@
+package io.etcdprobe.core.watch.rule.database;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.ApiServer;
+import io.etcdprobe.core.watch.member.ApiServerKeys;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.RevisionDrop;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports a cluster whose revision went back, as after a restore without {@code --bump-revision}.
+ *
+ * <p>A client resumes its watch after the last revision that it saw, so it misses every change
+ * until the revision passes that one. An API server's watch cache also keeps the objects from
+ * before, even after that. A restart of an API server shows only as a new key, and so does a key
+ * that expired during the restore. So a key from before the drop proves that its API server kept
+ * running, and a second new key after the drop counts as a restart.
+ */
+public final class RevisionRule implements Rule {
+
+  private static final String BUMP =
+      "restore again with etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted";
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    RevisionDrop drop = cluster.revisionDrop();
+    if (drop == null) {
+      return List.of();
+    }
+    long revision = revision(cluster, drop);
+    boolean behind = revision < drop.from();
+    if (!facts.servesKubernetes()) {
+      return behind
+          ? List.of(
+              suspicion(
+                  drop,
+                  revision,
+                  Severity.WARNING,
+                  "Clients that watch or cache keys keep the old data and miss new changes",
+                  "restart the clients that watch keys, or " + BUMP))
+          : List.of();
+    }
+    List<ApiServerKeys.Key> keys = renewedKeys(cluster, drop);
+    List<ApiServerKeys.Key> running =
+        keys.stream().filter(key -> same(drop.keysBefore(), key)).toList();
+    List<ApiServerKeys.Key> unproven = keys.stream().filter(key -> !restarted(key, drop)).toList();
+    String effect;
+    if (!running.isEmpty() && (behind || !bumped(cluster, drop))) {
+      effect = "API servers that kept running (%s) list".formatted(names(running, facts));
+    } else if (behind && keys.isEmpty()) {
+      effect = "API servers that were not restarted list";
+    } else if (behind && !unproven.isEmpty()) {
+      effect =
+          "Unless they were restarted since, API servers (%s) list"
+              .formatted(names(unproven, facts));
+    } else {
+      return List.of();
+    }
+    return List.of(
+        suspicion(
+            drop,
+            revision,
+            Severity.CRITICAL,
+            effect + " old objects from their caches",
+            "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the"
+                + " kubelets; or "
+                + BUMP));
+  }
+
+  private static Suspicion suspicion(
+      RevisionDrop drop, long revision, Severity severity, String effect, String advice) {
+    return Suspicion.of(Finding.CLUSTER, Cause.REVISION_WENT_BACK, severity)
+        .text(
+            "the revision went back from %d to %d, as after a restore without a revision bump. %s"
+                .formatted(drop.from(), drop.to(), effect))
+        .evidence("revision_before", drop.from(), "KV.Range")
+        .evidence("revision", revision, "KV.Range")
+        .advice(advice)
+        .asMeasured();
+  }
+
+  /** Returns the revision of the latest linearizable read since the drop. */
+  private static long revision(ClusterWindow cluster, RevisionDrop drop) {
+    return cluster.members().stream()
+        .flatMap(member -> reads(member, drop, cluster.nowNanos()).limit(1))
+        .min(Comparator.comparingLong(read -> cluster.nowNanos() - read.endNanos()))
+        .map(ReadResult::answer)
+        .orElse(drop.to());
+  }
+
+  /** Returns the successful linearizable reads between the drop and a time, the latest first. */
+  private static Stream<ReadResult<Long>> reads(
+      MemberWindow member, RevisionDrop drop, long untilNanos) {
+    return member.canary().linearizable().reversed().stream()
+        .filter(read -> read.ok() && read.startNanos() - drop.atNanos() >= 0)
+        .filter(read -> untilNanos - read.endNanos() >= 0);
+  }
+
+  /**
+   * Returns whether a second restore has bumped the revision. A restore starts a new Raft log, and
+   * each entry adds at most one revision.
+   */
+  private static boolean bumped(ClusterWindow cluster, RevisionDrop drop) {
+    for (MemberWindow member : cluster.members()) {
+      ReadResult<RaftReading> latest = member.raft().isEmpty() ? null : member.raft().getLast();
+      RaftReading raft = latest == null ? null : latest.answer();
+      if (latest != null
+          && raft != null
+          && raft.hasLeader()
+          && reads(member, drop, latest.startNanos())
+              .limit(1)
+              .anyMatch(
+                  read -> Objects.requireNonNull(read.answer()) - drop.to() > raft.commit())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Leaves out the keys that only the snapshot has brought back. */
+  private static List<ApiServerKeys.Key> renewedKeys(ClusterWindow cluster, RevisionDrop drop) {
+    KubernetesReadings readings = Objects.requireNonNull(cluster.kubernetes());
+    return readings.keys().stream()
+        .filter(key -> drop.keysAfter().containsKey(key.address()) && key.modRevision() > drop.to())
+        .toList();
+  }
+
+  /** If no API server had a key before the drop, all were stopped for the restore. */
+  private static boolean restarted(ApiServerKeys.Key key, RevisionDrop drop) {
+    return drop.keysBefore().isEmpty() || !same(drop.keysAfter(), key);
+  }
+
+  private static boolean same(Map<String, Long> created, ApiServerKeys.Key key) {
+    return Objects.equals(created.get(key.address()), key.createRevision());
+  }
+
+  private static String names(List<ApiServerKeys.Key> keys, Facts facts) {
+    return facts.apiServers().all().stream()
+        .filter(server -> keys.stream().anyMatch(key -> key.address().equals(server.address())))
+        .map(ApiServer::displayName)
+        .collect(Collectors.joining(", "));
+  }
+}
