@@ -20,7 +20,7 @@ final class ApiServerCheck {
 
   /**
    * An API server has one gRPC connection for each resource, and each reconnects with its own
-   * backoff. Requests waited up to this long after a member was back.
+   * backoff. After an outage of 30s, requests waited about this long once the member was back.
    */
   private static final Duration RECONNECT = Duration.ofSeconds(16);
 

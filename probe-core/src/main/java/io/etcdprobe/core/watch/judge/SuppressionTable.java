@@ -161,6 +161,7 @@ public final class SuppressionTable {
               .lingering()
               .because("requests fail without a leader and during a restore"),
           row(Set.of(REVISION_WENT_BACK), Set.of(MAINTENANCE))
+              .lingering()
               .because("both report the same restore"),
           row(Set.of(SHARED_STALL), union(BACKLOG, ANY_SLOW))
               .on(CLUSTER)
