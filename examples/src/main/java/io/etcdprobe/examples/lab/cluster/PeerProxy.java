@@ -105,9 +105,9 @@ final class PeerProxy implements AutoCloseable {
     Caller caller = new Caller(near.getPort());
     try {
       if (links.clean()) {
-        // The look-up takes longer than a round trip. While no fault is set, no waiting is
-        // necessary.
-        Thread.ofVirtual().start(caller::lookUp);
+        // The lookup is slow, and not needed until a fault is set. On a virtual thread it would
+        // occupy a carrier thread while it reads /proc, and delay the other connections.
+        Thread.ofPlatform().daemon().start(caller::lookUp);
       } else {
         caller.lookUp();
       }
