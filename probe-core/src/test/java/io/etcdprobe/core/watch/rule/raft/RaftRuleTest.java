@@ -13,6 +13,8 @@ import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -36,6 +38,26 @@ class RaftRuleTest {
     assertThat(Samples.judge(cluster(List.of(), times, members)))
         .extracting(Suspicion::cause)
         .isEqualTo(named ? List.of(Cause.LEADER_FLAPPING) : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "3, false", "2, true"})
+  void leavesPlannedMovesOutOfFlapping(int moves, boolean flapping) {
+    List<Long> changes = LongStream.rangeClosed(1, 6).map(i -> i * SECOND).boxed().toList();
+    ClusterWindow window =
+        RecordBuilder.from(
+                cluster(
+                    List.of(),
+                    changes,
+                    leader().healthy(60),
+                    follower("m2").healthy(60),
+                    follower("m3").healthy(60)))
+            .with("leaderMovesNanos", changes.subList(0, moves))
+            .build();
+
+    assertThat(Samples.judge(window))
+        .extracting(Suspicion::cause)
+        .isEqualTo(flapping ? List.of(Cause.LEADER_FLAPPING) : List.of());
   }
 
   /** It leads on for an election timeout, and its requests hang. */
