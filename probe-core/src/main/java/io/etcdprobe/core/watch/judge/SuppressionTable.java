@@ -104,7 +104,6 @@ public final class SuppressionTable {
               .because("entries arrive late over a bad link"),
           row(Set.of(NETWORK_SLOW), SOME_SLOW)
               .when(CAUSE_IS_WARNING)
-              .lingering()
               .because("a slow link delays every request"),
           row(Set.of(NETWORK_LOSS), Set.of(SLOW_REQUESTS))
               .lingering()

@@ -17,6 +17,7 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
@@ -145,16 +146,25 @@ public final class NetworkRule implements Rule {
     }
     List<ReadResult<Long>> reads = reads(member, cluster);
     long extra = Lookback.median(reads) - alone(member, cluster);
+    LongPredicate slow =
+        nanos ->
+            nanos - ofQuorum(member, leader, cluster) >= limit
+                && nanos >= QuorumReads.allowanceNanos(cluster, cpuWait);
     if (reads.size() >= Thresholds.ENOUGH_SAMPLES
         && member.distanceNanos() > 0
-        && extra - ofQuorum(member, leader, cluster) >= limit
-        && extra >= QuorumReads.allowanceNanos(cluster, cpuWait)) {
+        && slow.test(extra)) {
       if (facts.probe().recentlyExplains(extra)) {
         return Links.GOOD;
       }
       boolean otherDelays =
           disksLookLikeLoss(facts) || facts.probe().recentlyExplains(RESENT_NANOS);
-      return Retransmissions.uneven(reads) && !otherDelays ? Links.LOSING : Links.SLOW;
+      if (Retransmissions.uneven(reads) && !otherDelays) {
+        // The reads are uneven as well just after a slow link has recovered.
+        return slow.test(reads.getLast().nanos() - alone(member, cluster))
+            ? Links.LOSING
+            : Links.GOOD;
+      }
+      return slow.test(fastestOfLatest(reads) - alone(member, cluster)) ? Links.SLOW : Links.GOOD;
     }
     // Without disk metrics the finding is only "slow requests", so less proof is needed.
     if (disksSeen(member, leader, cluster) && facts.probe().recentlyExplains(RESENT_NANOS)) {
@@ -163,11 +173,44 @@ public final class NetworkRule implements Rule {
     List<ReadResult<Long>> requests = requests(member, cluster);
     requests.removeIf(request ->
         request.nanos() >= RESENT_NANOS && facts.probe().recentlyExplains(request.nanos()));
+    long late =
+        Math.max(RESENT_NANOS, Math.round(Thresholds.WAKEUPS_PER_READ * longestCpuWait(cluster)));
     boolean losing =
-        Retransmissions.some(requests, member.distanceNanos() + RESENT_NANOS)
+        Retransmissions.some(requests, member.distanceNanos() + late)
             && !lateAlone(member, cluster.nowNanos())
             && !disksLookLikeLoss(facts);
     return losing ? Links.LOSING : Links.GOOD;
+  }
+
+  /**
+   * Returns the time of the fastest of the latest reads, in nanoseconds. A slow link delays every
+   * read, while a busy host lets some through at full speed.
+   */
+  private static long fastestOfLatest(List<ReadResult<Long>> reads) {
+    return reads.reversed().stream()
+        .limit(Thresholds.ENOUGH_SAMPLES)
+        .mapToLong(ReadResult::nanos)
+        .min()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the longest recent delay of a serializable read, in nanoseconds. All members count,
+   * because a request that needs the quorum waits for their CPUs too.
+   */
+  private static long longestCpuWait(ClusterWindow cluster) {
+    long longest = 0;
+    for (MemberWindow member : cluster.members()) {
+      long distance = member.distanceNanos();
+      for (ReadResult<Long> read :
+          Lookback.within(
+              member.canary().serializable(),
+              cluster.nowNanos(),
+              Thresholds.RESPONSE_WINDOW_NANOS)) {
+        longest = read.ok() ? Math.max(longest, read.nanos() - distance) : longest;
+      }
+    }
+    return longest;
   }
 
   /** Returns whether a disk was slow enough to delay some requests as much as a lost packet. */

@@ -53,6 +53,33 @@ class NetworkRuleTest {
         .satisfies(one -> assertThat(one.text()).contains("as in all of the last 29"));
   }
 
+  @Test
+  void doesNotCallALinkSlowThatEveryOtherReadCrossesQuickly() {
+    Samples busy = follower("m2").healthy(20);
+    for (int i = 0; i < 21; i++) {
+      long read = i % 2 == 0 ? 80 * MS : 5 * MS;
+      busy.fsync(0.001).second(2 * MS, read, read, MS);
+    }
+
+    assertThat(judge(leader().healthy(41), busy, follower("m3").healthy(41))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "60, false"})
+  void findsLossOnlyIfTheLeaderDoesNotWaitForACpu(long leaderWaitMillis, boolean loss) {
+    Samples leader = leader().healthy(20);
+    Samples late = follower("m2").healthy(20);
+    for (int i = 0; i < 20; i++) {
+      boolean hit = i % 4 == 0;
+      leader.fsync(0.001).second(2 * MS, 4 * MS, 3 * MS, (hit ? leaderWaitMillis : 1) * MS);
+      late.fsync(0.001).second(2 * MS, 4 * MS, hit ? 300 * MS : 3 * MS, MS);
+    }
+
+    assertThat(judge(leader, late, follower("m3").healthy(40)))
+        .extracting(Suspicion::cause)
+        .isEqualTo(loss ? List.of(Cause.NETWORK_LOSS) : List.of());
+  }
+
   private static Samples[] stretched(long roundTrip, Samples second) {
     Samples[] members = {leader(), second, follower("m3")};
     for (int i = 0; i < 30; i++) {
