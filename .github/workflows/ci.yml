@@ -41,15 +41,15 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # Debian has no actionlint.
-      - name: Install actionlint
+      # Debian has no actionlint and no Kubernetes servers.
+      - name: Install tools from conda-forge
         id: linters
         uses: mamba-org/setup-micromamba@v2
         with:
           environment-name: linters
-          create-args: actionlint shellcheck
+          create-args: actionlint shellcheck kubernetes-server=1.34
           init-shell: none
-      - name: Add actionlint to the path
+      - name: Add them to the path
         env:
           LINTERS: ${{ steps.linters.outputs.environment-path }}
         run: echo "$LINTERS/bin" >>"$GITHUB_PATH"

@@ -2,9 +2,11 @@ package io.etcdprobe.examples.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.examples.lab.cluster.Cgroups;
+import io.etcdprobe.examples.lab.cluster.Cluster;
 import io.etcdprobe.examples.lab.cluster.Layout;
 import io.etcdprobe.examples.lab.cluster.Scratch;
 import io.etcdprobe.examples.lab.cluster.Shell;
+import io.etcdprobe.examples.lab.kubernetes.ControlPlane;
 import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioFile;
 import io.etcdprobe.examples.lab.score.PlayResult;
@@ -14,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +58,7 @@ public final class Lab {
         && !Shell.run(options.etcd().toString(), "--help").contains(Layout.CLIENT_HTTP_URLS)) {
       return Optional.of("this etcd does not know " + Layout.CLIENT_HTTP_URLS);
     }
-    return Optional.empty();
+    return scenario.layout().kubernetes() ? ControlPlane.missing() : Optional.empty();
   }
 
   private static int run(LabOptions options) throws IOException, InterruptedException {
@@ -81,8 +84,6 @@ public final class Lab {
         Shell.run(options.etcd().toString(), "--version").lines().findFirst().orElse("");
     Play.Setting setting =
         new Play.Setting(
-            options.disks(),
-            options.etcd(),
             options.next() == null ? options.etcd() : options.next(),
             options.watch(),
             options.sidecar(),
@@ -90,6 +91,7 @@ public final class Lab {
             options.settleSeconds(),
             options.output().keep(),
             options.output().prometheus(),
+            options.output().alertRules(),
             options.output().traces());
     Scoreboard board = new Scoreboard();
     boolean failed = false;
@@ -101,19 +103,36 @@ public final class Lab {
         playable.add(scenario);
       }
     }
-    for (int number = 1; number <= options.plays(); number++) {
-      for (Scenario scenario : playable) {
-        System.err.printf("%s, play %d of %d%n", scenario.name(), number, options.plays());
-        PlayResult play = play(scenario, number, setting);
-        failed |= play.score() == null;
-        System.err.println(Scoreboard.line(play));
-        board.add(play);
-        save(options, version, board);
+    try (Testbed testbed = new Testbed(options.disks(), options.etcd())) {
+      for (List<Scenario> batch : batches(playable)) {
+        for (int number = 1; number <= options.plays(); number++) {
+          for (Scenario scenario : batch) {
+            System.err.printf("%s, play %d of %d%n", scenario.name(), number, options.plays());
+            PlayResult play = play(scenario, number, setting, testbed);
+            failed |= play.score() == null;
+            System.err.println(Scoreboard.line(play));
+            board.add(play);
+            save(options, version, board);
+          }
+        }
       }
     }
     System.out.println(version + "; " + options.watch());
     System.out.print(board.table().text());
     return failed ? A_PLAY_FAILED : PLAYED;
+  }
+
+  /** Groups the scenarios that can share a control plane. Those without one are a group, too. */
+  private static Collection<List<Scenario>> batches(List<Scenario> scenarios) {
+    Map<Optional<Cluster.Plan>, List<Scenario>> batches = new LinkedHashMap<>();
+    for (Scenario scenario : scenarios) {
+      batches
+          .computeIfAbsent(
+              Optional.of(scenario.plan()).filter(plan -> plan.layout().kubernetes()),
+              first -> new ArrayList<>())
+          .add(scenario);
+    }
+    return batches.values();
   }
 
   private static int explain(LabOptions options, List<Scenario> scenarios)
@@ -135,17 +154,20 @@ public final class Lab {
    * Plays a scenario. If it could not be played, for example because another process took a
    * member's port first, it is played once more, and the output says so.
    */
-  private static PlayResult play(Scenario scenario, int number, Play.Setting setting)
+  private static PlayResult play(
+      Scenario scenario, int number, Play.Setting setting, Testbed testbed)
       throws InterruptedException {
     try {
-      return new Play(scenario, number, setting).run();
+      return new Play(scenario, number, setting).run(testbed);
     } catch (IOException failed) {
+      testbed.close();
       System.err.printf(
           "%s could not be played, trying once more: %s%n", scenario.name(), failed.getMessage());
     }
     try {
-      return new Play(scenario, number, setting).run();
+      return new Play(scenario, number, setting).run(testbed);
     } catch (IOException failed) {
+      testbed.close();
       return PlayResult.failed(scenario.name(), number, String.valueOf(failed.getMessage()));
     }
   }

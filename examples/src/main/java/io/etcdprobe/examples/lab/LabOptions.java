@@ -47,10 +47,16 @@ public record LabOptions(
    * @param json a file for all facts about every play
    * @param keep a directory for the watchdog's lines and the members' logs
    * @param prometheus the folder of a Prometheus that scrapes the members, for {@code keep}
+   * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes
+   *     scenarios
    * @param traces a directory for the trace and the ground truth of each run
    */
   public record PlayOutput(
-      @Nullable Path json, @Nullable Path keep, @Nullable Path prometheus, @Nullable Path traces) {}
+      @Nullable Path json,
+      @Nullable Path keep,
+      @Nullable Path prometheus,
+      @Nullable Path alertRules,
+      @Nullable Path traces) {}
 
   /**
    * Results of earlier plays, to evaluate instead of playing.
@@ -82,6 +88,7 @@ public record LabOptions(
     Path traces = null;
     String sidecar = SIDECAR;
     Path prometheus = null;
+    Path alertRules = null;
     boolean list = false;
     Path next = null;
     List<Path> explained = new ArrayList<>();
@@ -121,11 +128,15 @@ public record LabOptions(
         case "--json" -> json = Path.of(value);
         case "--traces" -> traces = directory(Path.of(value));
         case "--sidecar" -> sidecar = value;
+        case "--alert-rules" -> alertRules = Path.of(value).toAbsolutePath();
         case "--keep" -> keep = Path.of(value);
         case "--prometheus" ->
             prometheus = program(Path.of(value), "prometheus").resolveSibling("");
         default -> throw new IllegalArgumentException("unknown option " + option);
       }
+    }
+    if (alertRules != null && (prometheus == null || !Files.isRegularFile(alertRules))) {
+      throw new IllegalArgumentException("--alert-rules needs an existing file, and --prometheus");
     }
     return new LabOptions(
         scenarios,
@@ -138,7 +149,7 @@ public record LabOptions(
         sidecar,
         grace,
         settle,
-        new PlayOutput(json, keep, prometheus, traces),
+        new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
         new EarlierPlays(List.copyOf(explained), probe));
   }

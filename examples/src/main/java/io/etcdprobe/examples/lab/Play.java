@@ -6,14 +6,15 @@ import io.etcdprobe.examples.lab.cluster.Group;
 import io.etcdprobe.examples.lab.cluster.LeaderChange;
 import io.etcdprobe.examples.lab.cluster.LeaderRecorder;
 import io.etcdprobe.examples.lab.cluster.Member;
-import io.etcdprobe.examples.lab.cluster.Scratch;
 import io.etcdprobe.examples.lab.fault.Fault;
 import io.etcdprobe.examples.lab.fault.FaultRecord;
 import io.etcdprobe.examples.lab.fault.Injector;
 import io.etcdprobe.examples.lab.fault.Step;
 import io.etcdprobe.examples.lab.fault.Target;
+import io.etcdprobe.examples.lab.kubernetes.ControlPlane;
 import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
+import io.etcdprobe.examples.lab.score.ClientImpact;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.examples.lab.score.Scoring;
 import io.etcdprobe.examples.lab.trace.Recording;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,19 +36,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One scenario on a fresh cluster, from creating the disks to the score. */
+/** One run of a scenario, from the start of the watchdog to the score. */
 final class Play {
 
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long LEADER_WITHIN_NANOS = 15 * SECOND;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final int FIRST_WORD_WITHIN_SECONDS = 60;
+  private static final int FIRST_WORD_WITHIN_SECONDS = 90;
 
   /** The watchdog and the load take the processors for a while when they start. */
   private static final int SETTLING_SECONDS = 5;
 
   /** Many clients, and the proxies that their puts go through, take longer. */
   private static final int BUSY_SETTLING_SECONDS = 15;
+
+  /** With Kubernetes on the same machine, there is less CPU time for polling. */
+  private static final Duration KUBERNETES_REFEREE_INTERVAL = Duration.ofMillis(500);
 
   private final Scenario scenario;
   private final int number;
@@ -57,18 +62,15 @@ final class Play {
   /**
    * The settings that all plays of a run share.
    *
-   * @param disks the directory for the files behind the disks, and for logs
-   * @param etcd the etcd program
    * @param next the etcd program that members are upgraded to
    * @param watch the watchdog's command, see {@link Watchdog}
    * @param sidecar the command for scenarios that need a sidecar
    * @param traces where the trace and the ground truth of each run are kept, or null
    * @param keep where the watchdog's lines and the members' logs are kept, or null
    * @param prometheus the folder of a Prometheus that scrapes the members meanwhile, or null
+   * @param alertRules the alerting rules that it evaluates in Kubernetes scenarios, or null
    */
   record Setting(
-      Path disks,
-      Path etcd,
       Path next,
       String watch,
       String sidecar,
@@ -76,6 +78,7 @@ final class Play {
       int settleSeconds,
       @Nullable Path keep,
       @Nullable Path prometheus,
+      @Nullable Path alertRules,
       @Nullable Path traces) {}
 
   Play(Scenario scenario, int number, Setting setting) {
@@ -84,22 +87,28 @@ final class Play {
     this.setting = setting;
   }
 
-  PlayResult run() throws IOException, InterruptedException {
+  PlayResult run(Testbed testbed) throws IOException, InterruptedException {
+    Testbed.Running running = testbed.prepare(scenario);
+    Cluster cluster = running.cluster();
+    ControlPlane controlPlane = running.controlPlane();
     try (Cleanup cleanup = new Cleanup("lab")) {
-      Scratch scratch = cleanup.own(new Scratch(setting.disks));
-      Group helpers = cleanup.own(new Group(scratch.name(), "helpers"));
-      Cluster.Plan plan =
-          new Cluster.Plan(scenario.layout(), scenario.databaseMib(), scenario.etcd());
-      Cluster cluster = new Cluster(cleanup, scratch, setting.etcd, plan);
-      cluster.start();
+      Path directory = cleanup.directoryIn(running.scratch().directory());
+      Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
       LeaderRecorder referee =
-          cleanup.own(new LeaderRecorder(cluster.members(), cluster.credentials()));
-      Path trace = scratch.directory().resolve("trace");
-      Watchdog watchdog =
           cleanup.own(
-              new Watchdog(
-                  command(cluster, trace), cluster.access(), helpers, scratch.directory()));
-      PrometheusScraper scraper = scraper(cleanup, cluster, helpers, scratch.directory());
+              controlPlane == null
+                  ? new LeaderRecorder(cluster.members(), cluster.credentials())
+                  : new LeaderRecorder(
+                      cluster.members(), cluster.credentials(), KUBERNETES_REFEREE_INTERVAL));
+      AlertRecorder alerts =
+          controlPlane == null || setting.prometheus == null || setting.alertRules == null
+              ? null
+              : cleanup.own(
+                  new AlertRecorder(setting.prometheus, setting.alertRules, helpers, directory));
+      Path trace = directory.resolve("trace");
+      Watchdog watchdog =
+          cleanup.own(new Watchdog(command(cluster, trace), cluster.access(), helpers, directory));
+      PrometheusScraper scraper = scraper(cleanup, cluster, helpers, directory);
       watchdog.awaitFirst(FIRST_WORD_WITHIN_SECONDS);
       awaitLeader(referee);
       ClientLoad load = null;
@@ -112,31 +121,73 @@ final class Play {
                     scenario.load().putsPerSecond,
                     scenario.load().valueBytes));
       }
-      Injector injector = new Injector(cluster, helpers, scratch.directory(), setting.next);
+      Injector injector = new Injector(cluster, helpers, directory, setting.next);
       TimeUnit.SECONDS.sleep(settlingSeconds());
       long begin = System.nanoTime();
       follow(begin, cluster, referee, injector);
       List<String> notes = new ArrayList<>();
-      notes.add(load == null ? "no load" : "load: " + load.summary());
+      ClientImpact impact = null;
+      if (controlPlane != null) {
+        impact = impact(controlPlane, begin, alerts, notes);
+      }
+      if (load != null || controlPlane == null) {
+        notes.add(load == null ? "no load" : "load: " + load.summary());
+      }
+      notes.addAll(watchdog.remarks());
       if (!watchdog.alive()) {
         notes.add("the watchdog ended before the play did");
       }
-      keep(watchdog, cluster, scraper);
+      keep(watchdog, running.logs(), scraper);
       PlayResult result = result(begin, referee.history().changes(), watchdog, notes);
       if (setting.traces != null) {
         watchdog.close();
-        Recording.save(trace, scenario, result, setting.traces);
+        Recording.save(trace, scenario, result, impact, setting.traces);
       }
       return result;
     }
   }
 
+  /**
+   * Waits for the last responses and returns what clients felt. Adds a summary and their errors to
+   * the notes.
+   */
+  private ClientImpact impact(
+      ControlPlane controlPlane, long begin, @Nullable AlertRecorder alerts, List<String> notes)
+      throws IOException, InterruptedException {
+    long length = scenario.seconds() * SECOND;
+    List<FaultRecord> harmful;
+    synchronized (faults) {
+      harmful =
+          faults.stream().filter(fault -> !(fault.step().fault() instanceof Fault.Backup)).toList();
+    }
+    long from = harmful.stream().mapToLong(fault -> fault.fromNanos() - begin).min().orElse(0);
+    long to =
+        harmful.stream()
+            .mapToLong(fault -> Math.min(fault.toNanos() - begin, length))
+            .max()
+            .orElse(length);
+    controlPlane.awaitResponses(begin + length);
+    ClientImpact impact =
+        controlPlane.impact(
+            begin,
+            begin + length,
+            begin + from,
+            begin + to,
+            alerts == null ? null : alerts.alerts());
+    notes.add(
+        "API load: %d of %d writes failed, leases lost: %d"
+            .formatted(
+                impact.writes().failed(), impact.writes().sent(), impact.lostLeases().size()));
+    notes.addAll(controlPlane.errors(begin, begin + length));
+    return impact;
+  }
+
   /** Returns the watchdog's command, with the options that the scenario and the lab add. */
   private String command(Cluster cluster, Path trace) throws IOException {
-    String command = setting.watch;
-    if (scenario.sidecar()) {
-      Path probed = Files.createDirectory(cluster.member("m1").disk().mount().resolve("probe"));
-      command = setting.sidecar + " --probe-dir '" + probed + "'";
+    String command = scenario.sidecar() ? setting.sidecar : setting.watch;
+    if (scenario.sidecar() && scenario.probeDir()) {
+      Path probed = Files.createDirectories(cluster.member("m1").disk().mount().resolve("probe"));
+      command += " --probe-dir '" + probed + "'";
     }
     return setting.traces == null ? command : command + " --trace '" + trace + "'";
   }
@@ -307,18 +358,15 @@ final class Play {
     return cleanup.own(new PrometheusScraper(setting.prometheus, targets, helpers, directory));
   }
 
-  private void keep(Watchdog watchdog, Cluster cluster, @Nullable PrometheusScraper scraper)
+  private void keep(Watchdog watchdog, List<Path> logs, @Nullable PrometheusScraper scraper)
       throws IOException, InterruptedException {
     if (setting.keep == null) {
       return;
     }
     Path folder = Files.createDirectories(setting.keep.resolve(scenario.name() + "-" + number));
     Files.write(folder.resolve("watch.jsonl"), watchdog.lines());
-    for (Member member : cluster.members()) {
-      Files.copy(
-          member.log(),
-          folder.resolve(member.name() + ".log"),
-          StandardCopyOption.REPLACE_EXISTING);
+    for (Path log : logs) {
+      Files.copy(log, folder.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
     if (scraper != null) {
       scraper.dump(folder);

@@ -89,6 +89,13 @@ final class Watchdog implements AutoCloseable {
     return output.isEmpty() ? "its standard error is empty" : String.join(" / ", output);
   }
 
+  /** Returns the remarks of {@code sidecar-watch}, such as that the sidecar never became quiet. */
+  List<String> remarks() throws IOException {
+    return Files.readAllLines(errors).stream()
+        .filter(line -> line.startsWith("sidecar-watch:"))
+        .toList();
+  }
+
   boolean alive() {
     return process.isAlive();
   }

@@ -50,8 +50,6 @@ class PlayIT {
     Files.writeString(talker, "while :; do cat \"$1\"; sleep 0.5; done\n");
     Play.Setting setting =
         new Play.Setting(
-            temporary,
-            build.etcd(),
             build.etcd(),
             "sh " + talker + " " + line + " {endpoints}",
             "",
@@ -59,9 +57,13 @@ class PlayIT {
             0,
             null,
             null,
+            null,
             null);
 
-    PlayResult result = new Play(ScenarioFile.parse(SCENARIO), 1, setting).run();
+    PlayResult result;
+    try (Testbed testbed = new Testbed(temporary, build.etcd())) {
+      result = new Play(ScenarioFile.parse(SCENARIO), 1, setting).run(testbed);
+    }
 
     String leader = result.roles().get(Target.LEADER);
     assertThat(result.faults()).hasSize(1);

@@ -27,7 +27,11 @@ public final class Settings {
   /** Variables of ours that are not settings; the last two are for this program's own tests. */
   private static final Set<String> OTHERS =
       Set.of(
-          FILE_VARIABLE, "ETCD_PROBE_DEBUG", "ETCD_PROBE_ETCD_DIRS", "ETCD_PROBE_PROMETHEUS_DIRS");
+          FILE_VARIABLE,
+          "ETCD_PROBE_DEBUG",
+          "ETCD_PROBE_ETCD_DIRS",
+          "ETCD_PROBE_KUBERNETES_DIR",
+          "ETCD_PROBE_PROMETHEUS_DIRS");
 
   /**
    * Variables that Kubernetes puts into every container if a service's name begins with etcd-probe.

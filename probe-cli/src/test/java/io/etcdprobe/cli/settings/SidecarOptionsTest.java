@@ -240,6 +240,7 @@ class SidecarOptionsTest {
     environment.put("ETCD_PROBE_DEBUG", "1");
     environment.put("ETCD_PROBE_ETCD_DIRS", "/opt/etcd");
     environment.put("ETCD_PROBE_PROMETHEUS_DIRS", "/opt/prometheus");
+    environment.put("ETCD_PROBE_KUBERNETES_DIR", "/opt/kubernetes");
     environment.put("OTHER", "1");
 
     assertThat(faults(Settings.of(null, environment, Map.of())))

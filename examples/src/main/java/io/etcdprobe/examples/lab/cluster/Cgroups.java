@@ -49,6 +49,7 @@ public final class Cgroups {
       groups = found.filter(Files::isDirectory).sorted(Comparator.reverseOrder()).toList();
     }
     for (Path each : groups) {
+      unthrottle(each);
       long deadline = System.nanoTime() + EMPTY_WITHIN_NANOS;
       List<ProcessHandle> left = processes(each);
       while (!left.isEmpty() && deadline - System.nanoTime() > 0) {
@@ -57,6 +58,16 @@ public final class Cgroups {
         left = processes(each);
       }
       Files.deleteIfExists(each);
+    }
+  }
+
+  /** Ends a disk hang, because a process cannot exit while it waits for its disk. */
+  private static void unthrottle(Path group) throws IOException {
+    Path limits = group.resolve("blkio.throttle.write_bps_device");
+    if (Files.exists(limits)) {
+      for (String limit : Files.readAllLines(limits)) {
+        Files.writeString(limits, limit.substring(0, limit.indexOf(' ')) + " 0");
+      }
     }
   }
 

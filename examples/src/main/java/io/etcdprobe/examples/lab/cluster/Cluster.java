@@ -7,6 +7,7 @@ import io.etcdprobe.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,6 +158,11 @@ public final class Cluster {
 
   /** Starts all members, waits until each is healthy, and fills the database. */
   public void start() throws IOException, InterruptedException {
+    startMembers();
+    ClientLoad.fill(gateway, gateways(), plan.databaseMib());
+  }
+
+  private void startMembers() throws IOException, InterruptedException {
     for (Member member : members()) {
       member.start(peers(), "new");
     }
@@ -164,7 +170,6 @@ public final class Cluster {
     for (Member member : members()) {
       awaitHealthy(member, deadline);
     }
-    ClientLoad.fill(gateway, gateways(), plan.databaseMib());
   }
 
   /** Starts one member on its existing data and waits until it serves. */
@@ -243,6 +248,89 @@ public final class Cluster {
     }
     command.addAll(List.of("snapshot", "save", file.toString()));
     return command;
+  }
+
+  /** Transfers the leadership to a member, as {@code etcdctl move-leader} does. */
+  public void moveLeader(Member to) throws IOException, InterruptedException {
+    JsonNode target = status(to);
+    String id = target.at("/header/member_id").asText();
+    String leader = target.path("leader").asText();
+    if (id.equals(leader)) {
+      return;
+    }
+    for (Member member : members()) {
+      if (status(member).at("/header/member_id").asText().equals(leader)) {
+        post(member, "/v3/maintenance/transfer-leadership", "{\"targetID\":\"" + id + "\"}");
+        return;
+      }
+    }
+    throw new IOException("no leader that could hand over to " + to.name());
+  }
+
+  private JsonNode status(Member member) throws IOException, InterruptedException {
+    return post(member, "/v3/maintenance/status", "{}");
+  }
+
+  private JsonNode post(Member member, String path, String body)
+      throws IOException, InterruptedException {
+    return gateway.post(member.addresses().pages(), path, body, PATIENCE);
+  }
+
+  /**
+   * Deletes the keys of the lab's puts, frees their space and disarms the alarms, if any is raised.
+   */
+  public void clearAlarms() throws IOException, InterruptedException {
+    Member first = members().getFirst();
+    JsonNode alarms = post(first, "/v3/maintenance/alarm", "{}").path("alarms");
+    if (alarms.isEmpty()) {
+      return;
+    }
+    post(
+        first,
+        "/v3/kv/deleterange",
+        "{\"key\":\"%s\",\"range_end\":\"%s\"}"
+            .formatted(Gateway.base64("/lab/"), Gateway.base64("/lab0")));
+    compact(first);
+    for (Member member : members()) {
+      defragment(member);
+    }
+    for (JsonNode alarm : post(first, "/v3/maintenance/alarm", "{}").path("alarms")) {
+      post(
+          first,
+          "/v3/maintenance/alarm",
+          "{\"action\":\"DEACTIVATE\",\"memberID\":%s,\"alarm\":%s}"
+              .formatted(alarm.path("memberID"), alarm.path("alarm")));
+    }
+  }
+
+  /** Saves a snapshot of a member for {@link #restore}. */
+  public void backUp(Member member) throws IOException {
+    Shell.run(snapshotCommand(member, backup()).toArray(String[]::new));
+  }
+
+  /** Kills all members and restores them from the last backup, without a revision bump. */
+  public void restore() throws IOException, InterruptedException {
+    Path etcdutl = etcd.resolveSibling("etcdutl");
+    Path tool = Files.isExecutable(etcdutl) ? etcdutl : etcd.resolveSibling("etcdctl");
+    members().forEach(Member::kill);
+    for (Member member : members()) {
+      member.wipe();
+      Shell.run(
+          tool.toString(),
+          "snapshot",
+          "restore",
+          backup().toString(),
+          "--name=" + member.name(),
+          "--data-dir=" + member.data(),
+          "--initial-cluster=" + peers(),
+          "--initial-cluster-token=lab",
+          "--initial-advertise-peer-urls=" + member.addresses().advertisePeer());
+    }
+    startMembers();
+  }
+
+  private Path backup() {
+    return scratch.directory().resolve("backup.db");
   }
 
   /** Removes a member and its data, and adds it as a new one. */

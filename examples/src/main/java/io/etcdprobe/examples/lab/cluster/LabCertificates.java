@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A CA and one certificate signed by it, for members and clients, made by openssl for one play. */
-final class LabCertificates {
+public final class LabCertificates {
 
   private static final String PASSWORD = "lab";
 
@@ -33,21 +33,22 @@ final class LabCertificates {
     Path request = directory.resolve("lab.csr");
     Path store = directory.resolve("lab.p12");
     openssl(
-        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=ca"
+        "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=ca"
             + " -keyout %s -out %s",
         caKey, ca);
     Files.writeString(
         extensions,
         """
-        subjectAltName=IP:127.0.0.1,IP:::1
+        subjectAltName=IP:127.0.0.1,IP:::1,IP:%s
         extendedKeyUsage=serverAuth,clientAuth
-        """);
+        """
+            .formatted(String.join(",IP:", Layout.NODES)));
     openssl(
-        "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=lab"
+        "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /O=system:masters/CN=lab"
             + " -keyout %s -out %s",
         key, request);
     openssl(
-        "x509 -req -days 2 -CAcreateserial -in %s -CA %s -CAkey %s -extfile %s -out %s",
+        "x509 -req -days 365 -CAcreateserial -in %s -CA %s -CAkey %s -extfile %s -out %s",
         request, ca, caKey, extensions, certificate);
     openssl(
         "pkcs12 -export -passout pass:" + PASSWORD + " -inkey %s -in %s -out %s",
@@ -93,8 +94,21 @@ final class LabCertificates {
   }
 
   /** The TLS context for the lab's own requests. */
-  SSLContext context() {
+  public SSLContext context() {
     return context;
+  }
+
+  public Path ca() {
+    return ca;
+  }
+
+  /** Returns the certificate, which Kubernetes accepts as an administrator's. */
+  public Path certificate() {
+    return certificate;
+  }
+
+  public Path key() {
+    return key;
   }
 
   /** A member's arguments for TLS with client certificates. */

@@ -85,7 +85,31 @@ public enum Layout {
           : plain.withClientUrls(
               plain.listenClient(), List.of(Addresses.url("http", "127.0.0.1", ports.pages())), "");
     }
+  },
+
+  /** A Kubernetes control plane in which each API server uses only the member on its node. */
+  @JsonProperty("stacked")
+  STACKED(true, false) {
+    @Override
+    public Addresses addresses(int index, Ports ports) {
+      return onNode(index);
+    }
+  },
+
+  /** A Kubernetes control plane in which each API server uses all members. */
+  @JsonProperty("external")
+  EXTERNAL(true, false) {
+    @Override
+    public Addresses addresses(int index, Ports ports) {
+      return onNode(index);
+    }
   };
+
+  /** The IP addresses of the Kubernetes nodes, which {@code examples/lab/isolated} sets up. */
+  public static final List<String> NODES = List.of("192.0.2.1", "192.0.2.2", "192.0.2.3");
+
+  /** The port on which the member of a Kubernetes node serves its metrics without TLS. */
+  public static final int NODE_METRICS_PORT = 2381;
 
   /** The flag that members need if {@link #httpApart} is true; etcd 3.5.10 introduced it. */
   public static final String CLIENT_HTTP_URLS = "--listen-client-http-urls";
@@ -113,6 +137,19 @@ public enum Layout {
   /** Whether HTTP is served on another port than gRPC. */
   public boolean httpApart() {
     return httpApart;
+  }
+
+  /** Returns whether a Kubernetes control plane runs on the members. */
+  public boolean kubernetes() {
+    return this == STACKED || this == EXTERNAL;
+  }
+
+  /** Returns kubeadm's ports and flags. Peers connect directly, without the lab's proxy. */
+  private static Addresses onNode(int index) {
+    String host = NODES.get(index - 1);
+    return Addresses.at("https", host, new Ports(2379, 0, 0, 2380, 2380))
+        .withFlag("--listen-metrics-urls=" + Addresses.url("http", host, NODE_METRICS_PORT))
+        .withFlag("--snapshot-count=10000");
   }
 
   private static String metrics(Ports ports) {

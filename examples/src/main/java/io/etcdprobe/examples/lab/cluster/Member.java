@@ -108,7 +108,7 @@ public final class Member implements AutoCloseable {
     }
   }
 
-  private Path data() {
+  Path data() {
     return disk.mount().resolve("data");
   }
 
@@ -154,6 +154,8 @@ public final class Member implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    // A process cannot exit while it waits for its disk.
+    group.limitBytes(disk.device(), 0);
     kill();
     Files.deleteIfExists(log);
   }

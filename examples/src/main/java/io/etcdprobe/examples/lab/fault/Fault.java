@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 @JsonSubTypes({
   @JsonSubTypes.Type(value = Fault.DiskIops.class, name = "disk-iops"),
   @JsonSubTypes.Type(value = Fault.DiskRate.class, name = "disk-rate"),
+  @JsonSubTypes.Type(value = Fault.DiskHang.class, name = "disk-hang"),
   @JsonSubTypes.Type(value = Fault.SyncDelay.class, name = "sync-delay"),
   @JsonSubTypes.Type(value = Fault.SyncStall.class, name = "sync-stall"),
   @JsonSubTypes.Type(value = Fault.SyncSpikes.class, name = "sync-spikes"),
@@ -30,6 +31,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = Fault.Defragment.class, name = "defragment"),
   @JsonSubTypes.Type(value = Fault.SaveSnapshot.class, name = "save-snapshot"),
   @JsonSubTypes.Type(value = Fault.Compact.class, name = "compact"),
+  @JsonSubTypes.Type(value = Fault.MoveLeader.class, name = "move-leader"),
+  @JsonSubTypes.Type(value = Fault.Backup.class, name = "backup"),
+  @JsonSubTypes.Type(value = Fault.Restore.class, name = "restore"),
   @JsonSubTypes.Type(value = Fault.Upgrade.class, name = "upgrade"),
   @JsonSubTypes.Type(value = Fault.AddLearner.class, name = "add-learner"),
   @JsonSubTypes.Type(value = Fault.Promote.class, name = "promote"),
@@ -49,6 +53,9 @@ public sealed interface Fault {
 
   /** The member's disk takes at most this many MiB per second. */
   record DiskRate(int mib) implements Fault {}
+
+  /** The block layer holds back all of the member's writes, so its next fdatasync hangs. */
+  record DiskHang() implements Fault {}
 
   /**
    * Each fdatasync takes longer.
@@ -144,6 +151,30 @@ public sealed interface Fault {
 
   /** A snapshot of the member's database is saved onto the member's own disk, and removed again. */
   record SaveSnapshot() implements Fault {
+    @Override
+    public boolean instant() {
+      return true;
+    }
+  }
+
+  /** The leadership is transferred to the member. */
+  record MoveLeader() implements Fault {
+    @Override
+    public boolean instant() {
+      return true;
+    }
+  }
+
+  /** A snapshot of the member is saved for {@link Restore}. This harms nothing. */
+  record Backup() implements Fault {
+    @Override
+    public boolean instant() {
+      return true;
+    }
+  }
+
+  /** All members are killed and restored from the last {@link Backup}, without a revision bump. */
+  record Restore() implements Fault {
     @Override
     public boolean instant() {
       return true;

@@ -49,7 +49,8 @@ public final class Injector {
   public InForce begin(Fault fault, Member member) throws IOException, InterruptedException {
     return switch (fault) {
       case Fault.DiskIops slow -> diskIops(member, slow.iops());
-      case Fault.DiskRate slow -> diskRate(member, slow.mib());
+      case Fault.DiskRate slow -> diskRate(member, (long) slow.mib() << 20);
+      case Fault.DiskHang hang -> diskRate(member, 1);
       case Fault.SyncDelay delay -> syncDelay(member, delay.millis(), 1, delay.walOnly());
       case Fault.SyncSpikes spikes -> syncDelay(member, spikes.millis(), spikes.every(), true);
       case Fault.GrowFile grow -> growFile(member, grow.kib());
@@ -102,6 +103,18 @@ public final class Injector {
         cluster.compact(member);
         yield () -> {};
       }
+      case Fault.MoveLeader move -> {
+        cluster.moveLeader(member);
+        yield () -> {};
+      }
+      case Fault.Backup backup -> {
+        cluster.backUp(member);
+        yield () -> {};
+      }
+      case Fault.Restore restore -> {
+        cluster.restore();
+        yield () -> {};
+      }
       case Fault.Upgrade upgrade -> {
         cluster.upgrade(member, next);
         yield () -> {};
@@ -133,8 +146,8 @@ public final class Injector {
     return () -> member.group().limitWrites(member.disk().device(), 0);
   }
 
-  private static InForce diskRate(Member member, int mib) throws IOException {
-    member.group().limitBytes(member.disk().device(), (long) mib << 20);
+  private static InForce diskRate(Member member, long bytesPerSecond) throws IOException {
+    member.group().limitBytes(member.disk().device(), bytesPerSecond);
     return () -> member.group().limitBytes(member.disk().device(), 0);
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.examples.lab.scenario;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.examples.lab.cluster.Cluster;
 import io.etcdprobe.examples.lab.cluster.Layout;
 import io.etcdprobe.examples.lab.fault.Fault;
 import io.etcdprobe.examples.lab.fault.Step;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param load the clients' load
  * @param seconds how long the cluster is watched
  * @param layout the members' URLs
- * @param sidecar whether a sidecar beside m1, with a disk probe, watches instead of {@code watch}
+ * @param sidecar whether a sidecar beside m1 watches instead of {@code watch}
+ * @param probeDir whether that sidecar has a disk probe; true by default
  * @param databaseMib initial size of the database
  * @param etcd more arguments for each member
  * @param timeline the faults
@@ -31,6 +33,7 @@ public record Scenario(
     int seconds,
     Layout layout,
     Boolean sidecar,
+    Boolean probeDir,
     Integer databaseMib,
     List<String> etcd,
     List<Step> timeline,
@@ -63,6 +66,7 @@ public record Scenario(
       int seconds,
       @Nullable Layout layout,
       @Nullable Boolean sidecar,
+      @Nullable Boolean probeDir,
       @Nullable Integer databaseMib,
       @Nullable List<String> etcd,
       @Nullable List<Step> timeline,
@@ -74,6 +78,7 @@ public record Scenario(
     this.seconds = seconds;
     this.layout = layout == null ? Layout.PLAIN : layout;
     this.sidecar = Boolean.TRUE.equals(sidecar);
+    this.probeDir = !Boolean.FALSE.equals(probeDir);
     this.databaseMib = databaseMib == null ? 0 : databaseMib;
     this.etcd = etcd == null ? List.of() : List.copyOf(etcd);
     this.timeline = timeline == null ? List.of() : List.copyOf(timeline);
@@ -90,6 +95,9 @@ public record Scenario(
           healthy ? "healthy, but a warning must be found" : "not healthy, but no warning to find");
     }
     for (Step step : this.timeline) {
+      if (this.layout.kubernetes() && needsProxies(step.fault())) {
+        throw new IllegalArgumentException(step.fault() + " is not possible with Kubernetes");
+      }
       requireWithin(step.at());
       requireWithin(step.until() == null ? step.at() : step.until());
     }
@@ -99,6 +107,22 @@ public record Scenario(
   /** Whether it needs a second build of etcd. */
   public boolean upgrades() {
     return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Upgrade);
+  }
+
+  /** Returns the cluster that it needs. */
+  public Cluster.Plan plan() {
+    return new Cluster.Plan(layout, databaseMib, etcd);
+  }
+
+  /** Returns whether it restores a backup, after which API servers serve stale data. */
+  public boolean restores() {
+    return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Restore);
+  }
+
+  private static boolean needsProxies(Fault fault) {
+    return fault instanceof Fault.LinkDelay
+        || fault instanceof Fault.LinkLoss
+        || fault instanceof Fault.Partition;
   }
 
   private void requireWithin(double at) {

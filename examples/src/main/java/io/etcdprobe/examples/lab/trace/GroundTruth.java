@@ -2,6 +2,7 @@ package io.etcdprobe.examples.lab.trace;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.examples.lab.score.ClientImpact;
 import io.etcdprobe.examples.lab.score.Expectation;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What really happened during a trace: the part of its {@code .txt} file above the dashes. {@code
@@ -18,8 +20,10 @@ import java.util.stream.Stream;
  * @param fromNanos the start of the scored period
  * @param toNanos its end
  * @param expectations the findings that must or may be made
+ * @param impact what Kubernetes clients felt; null if there were none
  */
-record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations) {
+record GroundTruth(
+    long fromNanos, long toNanos, List<Expectation> expectations, @Nullable ClientImpact impact) {
 
   private static final String ANY_MEMBER = "*";
 
@@ -32,6 +36,7 @@ record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations)
     long from = 0;
     long to = Long.MAX_VALUE;
     List<Expectation> expectations = new ArrayList<>();
+    ImpactLines impact = new ImpactLines();
     for (String line : text.lines().map(String::strip).toList()) {
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
@@ -41,7 +46,7 @@ record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations)
         if (words[0].equals("scored") && words.length == 3) {
           from = nanos(words[1]);
           to = nanos(words[2]);
-        } else {
+        } else if (!impact.read(line)) {
           expectations.add(expectation(words));
         }
       } catch (IllegalArgumentException malformed) {
@@ -49,7 +54,7 @@ record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations)
             "cannot read '%s': %s".formatted(line, malformed.getMessage()), malformed);
       }
     }
-    return new GroundTruth(from, to, expectations);
+    return new GroundTruth(from, to, expectations, impact.impact());
   }
 
   private static Expectation expectation(String[] words) {
@@ -77,7 +82,7 @@ record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations)
         nanos(words[2]));
   }
 
-  /** Returns the lines that {@link #parse} reads. */
+  /** Returns the lines that {@link #parse} reads, except those of {@link ImpactLines}. */
   String text() {
     StringBuilder text =
         new StringBuilder("scored %s %s\n".formatted(seconds(fromNanos), seconds(toNanos)));
@@ -99,7 +104,7 @@ record GroundTruth(long fromNanos, long toNanos, List<Expectation> expectations)
     return String.format(Locale.ROOT, "%.1f", nanos / 1e9);
   }
 
-  private static long nanos(String seconds) {
+  static long nanos(String seconds) {
     return Math.round(Double.parseDouble(seconds) * 1e9);
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.examples.lab.trace;
 
 import io.etcdprobe.examples.lab.score.Expectation;
+import io.etcdprobe.examples.lab.score.ImpactVerdict;
 import io.etcdprobe.examples.lab.score.Scoring;
 import io.etcdprobe.examples.lab.score.WatchdogLine;
 import io.etcdprobe.examples.lab.score.WatchdogReport;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the rules made of a trace.
@@ -22,8 +24,10 @@ import java.util.stream.Stream;
  * @param name of the {@link TraceCase}
  * @param periods the findings, in order of time. A change of severity starts a new period
  * @param score the comparison with the ground truth
+ * @param verdict the comparison with what Kubernetes clients felt; null if there were none
  */
-public record Outcome(String name, List<Period> periods, Scoring.Score score) {
+public record Outcome(
+    String name, List<Period> periods, Scoring.Score score, @Nullable ImpactVerdict verdict) {
 
   /**
    * A time in which something was reported.
@@ -59,7 +63,13 @@ public record Outcome(String name, List<Period> periods, Scoring.Score score) {
             Math.min(truth.toNanos(), last),
             truth.expectations(),
             reports,
-            List.of()));
+            List.of()),
+        truth.impact() == null
+            ? null
+            : ImpactVerdict.of(
+                truth.impact(),
+                truth.expectations(),
+                reports.stream().filter(line -> line.atNanos() <= truth.toNanos()).toList()));
   }
 
   private static Set<String> reported(WatchdogReport report) {

@@ -3,6 +3,7 @@ package io.etcdprobe.examples.lab.trace;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioTimeline;
+import io.etcdprobe.examples.lab.score.ClientImpact;
 import io.etcdprobe.examples.lab.score.Expectation;
 import io.etcdprobe.examples.lab.score.PlayResult;
 import io.etcdprobe.watch.trace.TraceReader;
@@ -10,12 +11,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
@@ -27,8 +30,11 @@ public final class Recording {
   /**
    * Saves a trace as {@code SCENARIO.VERSION.RUN.trace.xz}, with its ground truth and the present
    * findings as the expected ones. Earlier runs are kept.
+   *
+   * @param impact what Kubernetes clients felt; null if there were none
    */
-  public static void save(Path trace, Scenario scenario, PlayResult run, Path directory)
+  public static void save(
+      Path trace, Scenario scenario, PlayResult run, @Nullable ClientImpact impact, Path directory)
       throws IOException {
     long startNanos;
     String version = "";
@@ -41,12 +47,16 @@ public final class Recording {
     }
     TraceCase saved = unused(directory, scenario.name() + "." + version);
     try (OutputStream out =
-        new XZOutputStream(Files.newOutputStream(saved.trace()), new LZMA2Options())) {
+        new XZOutputStream(
+            Files.newOutputStream(saved.trace(), StandardOpenOption.CREATE_NEW),
+            new LZMA2Options())) {
       Files.copy(trace, out);
     }
     Files.writeString(
         saved.textFile(),
-        comments(scenario, run, startNanos) + truth(scenario, run, startNanos).text());
+        comments(scenario, run, startNanos)
+            + truth(scenario, run, startNanos).text()
+            + (impact == null ? "" : ImpactLines.text(impact, startNanos)));
     saved.expect(saved.replay());
   }
 
@@ -92,6 +102,7 @@ public final class Recording {
                     each.required(),
                     each.fromNanos() - startNanos,
                     each.toNanos() - startNanos))
-            .toList());
+            .toList(),
+        null);
   }
 }

@@ -50,6 +50,7 @@ public final class ReplayCommand {
     }
     if (rewrite) {
       Files.writeString(TRACES.resolveSibling("scoreboard.md"), Corpus.scoreboard(outcomes));
+      Files.writeString(TRACES.resolveSibling("control-plane.md"), ControlPlanePage.of(outcomes));
     }
     System.out.printf(
         "%d traces replayed, %d %s%n",

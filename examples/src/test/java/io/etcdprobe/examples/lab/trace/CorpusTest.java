@@ -55,6 +55,13 @@ class CorpusTest {
   }
 
   @Test
+  void theControlPlanePageIsCurrent() {
+    assertThat(TRACES.resolveSibling("control-plane.md"))
+        .as(REWRITE)
+        .hasContent(ControlPlanePage.of(outcomes));
+  }
+
+  @Test
   void everyScenarioHasATrace() throws IOException {
     assertThat(cases.stream().map(trace -> trace.name().replaceFirst("\\..*", "")))
         .as("record it with examples/lab/run --scenario NAME --traces examples/lab/traces")

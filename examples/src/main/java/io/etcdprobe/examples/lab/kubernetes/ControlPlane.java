@@ -1,0 +1,256 @@
+package io.etcdprobe.examples.lab.kubernetes;
+
+import io.etcdprobe.examples.lab.cluster.Cluster;
+import io.etcdprobe.examples.lab.cluster.Group;
+import io.etcdprobe.examples.lab.cluster.LabCertificates;
+import io.etcdprobe.examples.lab.cluster.Layout;
+import io.etcdprobe.examples.lab.cluster.Scratch;
+import io.etcdprobe.examples.lab.score.ClientImpact;
+import io.etcdprobe.examples.process.Cleanup;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An API server on the node of each member, a controller manager and a scheduler on the node of m1,
+ * and a load. As with kubeadm, the controllers use the API server of their own node. Times are
+ * those of {@link System#nanoTime}.
+ */
+public final class ControlPlane {
+
+  /**
+   * The environment variable that names the directory of the programs. Without it they must be on
+   * the path.
+   */
+  public static final String DIRECTORY = "ETCD_PROBE_KUBERNETES_DIR";
+
+  private static final String API_SERVER = "kube-apiserver";
+  private static final String MANAGER = "kube-controller-manager";
+  private static final String SCHEDULER = "kube-scheduler";
+  private static final Duration HEALTHY_WITHIN = Duration.ofMinutes(3);
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final List<StaticPod> apiServers = new ArrayList<>();
+  private final List<StaticPod> controllers = new ArrayList<>();
+  private final ApiLoad load;
+
+  private interface Condition {
+    boolean holds() throws InterruptedException;
+  }
+
+  /**
+   * Starts everything on a running cluster.
+   *
+   * @param cleanup stops everything
+   * @throws IOException if an API server is not ready within three minutes
+   */
+  public ControlPlane(Cleanup cleanup, Scratch scratch, Cluster cluster, Layout layout)
+      throws IOException, InterruptedException {
+    LabCertificates tls = Objects.requireNonNull(cluster.credentials());
+    Path programs = programs().orElseThrow(() -> new IOException("no " + API_SERVER));
+    Path directory = scratch.directory();
+    Group group = cleanup.own(new Group(scratch.name(), "kubernetes"));
+    List<String> urls = Layout.NODES.stream().map(node -> "https://" + node + ":6443").toList();
+    load = cleanup.own(new ApiLoad(urls, tls.context()));
+    for (int i = 0; i < urls.size(); i++) {
+      int node = i;
+      List<String> members =
+          layout == Layout.STACKED ? List.of(cluster.gateways().get(node)) : cluster.gateways();
+      apiServers.add(
+          cleanup.own(
+              new StaticPod(
+                  programs.resolve(API_SERVER),
+                  apiServerFlags(Layout.NODES.get(node), members, tls),
+                  "m" + (node + 1),
+                  group,
+                  directory)));
+    }
+    for (int i = 0; i < urls.size(); i++) {
+      int node = i;
+      await("the API server of m" + (node + 1) + " is not ready", () -> load.ready(node));
+    }
+    String kubeconfig =
+        "--kubeconfig="
+            + Files.writeString(directory.resolve("kubeconfig"), kubeconfig(urls.getFirst(), tls));
+    controllers.add(
+        cleanup.own(
+            new StaticPod(
+                programs.resolve(MANAGER),
+                List.of(
+                    kubeconfig,
+                    "--secure-port=0",
+                    "--controllers=deployment,replicaset,serviceaccount"),
+                "m1",
+                group,
+                directory)));
+    controllers.add(
+        cleanup.own(
+            new StaticPod(
+                programs.resolve(SCHEDULER),
+                List.of(kubeconfig, "--secure-port=0"),
+                "m1",
+                group,
+                directory)));
+    load.start();
+  }
+
+  /** Returns the directory that has the three programs; empty if there is none. */
+  public static Optional<Path> programs() {
+    String given = System.getenv().getOrDefault(DIRECTORY, "");
+    return Stream.of(
+            (given.isEmpty() ? System.getenv().getOrDefault("PATH", "") : given).split(":", -1))
+        .map(directory -> Path.of(directory).toAbsolutePath())
+        .filter(directory ->
+            Stream.of(API_SERVER, MANAGER, SCHEDULER)
+                .allMatch(name -> Files.isExecutable(directory.resolve(name))))
+        .findFirst();
+  }
+
+  /** Returns why no control plane can run in this process; empty if one can. */
+  public static Optional<String> missing() throws IOException {
+    if (programs().isEmpty()) {
+      return Optional.of(
+          "needs %s, %s and %s on the path or in %s"
+              .formatted(API_SERVER, MANAGER, SCHEDULER, DIRECTORY));
+    }
+    for (String node : Layout.NODES) {
+      NetworkInterface owner = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(node));
+      if (owner == null || !owner.isLoopback()) {
+        return Optional.of("needs the network namespace of examples/lab/isolated");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<String> apiServerFlags(
+      String address, List<String> members, LabCertificates tls) {
+    return List.of(
+        "--advertise-address=" + address,
+        "--bind-address=" + address,
+        "--etcd-servers=" + String.join(",", members),
+        "--etcd-cafile=" + tls.ca(),
+        "--etcd-certfile=" + tls.certificate(),
+        "--etcd-keyfile=" + tls.key(),
+        "--client-ca-file=" + tls.ca(),
+        "--tls-cert-file=" + tls.certificate(),
+        "--tls-private-key-file=" + tls.key(),
+        "--authorization-mode=Node,RBAC",
+        "--service-cluster-ip-range=10.96.0.0/16",
+        "--service-account-issuer=https://kubernetes.default.svc",
+        "--service-account-key-file=" + tls.certificate(),
+        "--service-account-signing-key-file=" + tls.key());
+  }
+
+  private static String kubeconfig(String server, LabCertificates tls) {
+    return """
+    apiVersion: v1
+    kind: Config
+    current-context: lab
+    contexts: [{name: lab, context: {cluster: lab, user: lab}}]
+    clusters: [{name: lab, cluster: {server: "%s", certificate-authority: "%s"}}]
+    users: [{name: lab, user: {client-certificate: "%s", client-key: "%s"}}]
+    """
+        .formatted(server, tls.ca(), tls.certificate(), tls.key());
+  }
+
+  /**
+   * Waits until both controllers hold their leases and the requests of three seconds have all
+   * succeeded within a second.
+   *
+   * @throws IOException if that takes more than three minutes
+   */
+  public void awaitHealthy() throws IOException, InterruptedException {
+    await("a controller has no lease", () -> controllers.stream().allMatch(StaticPod::holdsLease));
+    await(
+        "requests fail or are slow",
+        () -> {
+          long to = System.nanoTime() - SECOND;
+          return Stream.of(load.writes(), load.reads())
+              .allMatch(log -> {
+                ClientImpact.Requests recent = log.summary(to - 3 * SECOND, to);
+                return log.completeUntil(to)
+                    && recent.sent() > 0
+                    && recent.failed() == 0
+                    && recent.longestNanos() < SECOND;
+              });
+        });
+  }
+
+  /** Waits until the requests that were sent before a time have succeeded or failed. */
+  public void awaitResponses(long beforeNanos) throws IOException, InterruptedException {
+    await(
+        "requests do not end",
+        () -> load.writes().completeUntil(beforeNanos) && load.reads().completeUntil(beforeNanos));
+  }
+
+  /**
+   * Returns what clients felt from the beginning of a run to its end. Call {@link #awaitResponses}
+   * first.
+   */
+  public ClientImpact impact(
+      long begin,
+      long end,
+      long faultFrom,
+      long faultTo,
+      @Nullable List<ClientImpact.Alert> alerts) {
+    return new ClientImpact(
+        faultFrom,
+        faultTo,
+        load.writes().summary(begin, end),
+        load.writes().summary(faultFrom, faultTo),
+        load.reads().summary(begin, end),
+        controllers.stream()
+            .flatMap(pod -> pod.lostLeases().stream())
+            .filter(lost -> lost.atNanos() - begin >= 0)
+            .sorted(Comparator.comparingLong(lost -> lost.atNanos() - begin))
+            .toList(),
+        alerts);
+  }
+
+  /** Returns a line for each kind of error that requests of a run got. */
+  public List<String> errors(long begin, long end) {
+    List<String> lines = new ArrayList<>();
+    load.writes()
+        .errors(begin, end)
+        .forEach((error, count) -> lines.add(count + " writes: " + error));
+    load.reads()
+        .errors(begin, end)
+        .forEach((error, count) -> lines.add(count + " reads: " + error));
+    return lines;
+  }
+
+  /** Returns the log files of all components. */
+  public List<Path> logs() {
+    return Stream.concat(apiServers.stream(), controllers.stream()).map(StaticPod::log).toList();
+  }
+
+  private void await(String problem, Condition condition) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + HEALTHY_WITHIN.toNanos();
+    while (!condition.holds()) {
+      if (deadline - System.nanoTime() < 0) {
+        StringBuilder message = new StringBuilder(problem);
+        for (Path log : logs()) {
+          List<String> lines = Files.readAllLines(log);
+          message
+              .append("\n")
+              .append(log.getFileName())
+              .append(": ")
+              .append(lines.isEmpty() ? "" : lines.getLast());
+        }
+        throw new IOException(message.toString());
+      }
+      Thread.sleep(Duration.ofMillis(250));
+    }
+  }
+}

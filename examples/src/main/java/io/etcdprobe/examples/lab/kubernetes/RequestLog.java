@@ -1,0 +1,68 @@
+package io.etcdprobe.examples.lab.kubernetes;
+
+import io.etcdprobe.examples.lab.score.ClientImpact.Failure;
+import io.etcdprobe.examples.lab.score.ClientImpact.Requests;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the results of requests. Times are those of {@link System#nanoTime}, and ranges select by
+ * the time of sending.
+ */
+final class RequestLog {
+
+  private record Result(long sentNanos, long endNanos, @Nullable String error) {}
+
+  private final List<Long> pending = new ArrayList<>();
+  private final List<Result> results = new ArrayList<>();
+
+  synchronized void sent(long sentNanos) {
+    pending.add(sentNanos);
+  }
+
+  /** Records the end of a request; {@code error} is null if it succeeded. */
+  synchronized void ended(long sentNanos, long endNanos, @Nullable String error) {
+    pending.remove(Long.valueOf(sentNanos));
+    results.add(new Result(sentNanos, endNanos, error));
+  }
+
+  /** Returns whether all requests that were sent before this time have ended. */
+  synchronized boolean completeUntil(long nanos) {
+    return pending.stream().allMatch(sent -> sent - nanos >= 0);
+  }
+
+  /** Sums up the requests of a range that have ended. */
+  Requests summary(long fromNanos, long toNanos) {
+    List<Result> range = between(fromNanos, toNanos);
+    List<Result> failed = range.stream().filter(result -> result.error() != null).toList();
+    return new Requests(
+        range.size(),
+        failed.size(),
+        range.stream().mapToLong(result -> result.endNanos() - result.sentNanos()).max().orElse(0),
+        failed.stream()
+            .min(Comparator.comparingLong(result -> result.endNanos() - fromNanos))
+            .map(result -> new Failure(result.sentNanos(), result.endNanos()))
+            .orElse(null));
+  }
+
+  /** Returns how often each error occurred in a range. */
+  Map<String, Integer> errors(long fromNanos, long toNanos) {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Result result : between(fromNanos, toNanos)) {
+      if (result.error() != null) {
+        counts.merge(result.error(), 1, Integer::sum);
+      }
+    }
+    return counts;
+  }
+
+  private synchronized List<Result> between(long fromNanos, long toNanos) {
+    return results.stream()
+        .filter(result -> result.sentNanos() - fromNanos >= 0 && result.sentNanos() - toNanos < 0)
+        .toList();
+  }
+}

@@ -1,0 +1,76 @@
+package io.etcdprobe.examples.lab.score;
+
+import io.etcdprobe.core.finding.Severity;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a watchdog was critical before the control plane was damaged.
+ *
+ * @param warning the first warning or critical finding since the fault began, right or not
+ * @param critical the first critical finding since then that matches a required expectation
+ */
+public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullable Said critical) {
+
+  /** Failed writes count as damage above this share of those sent during the fault. */
+  private static final int DAMAGE_PERCENT = 5;
+
+  /** The time that a watchdog has if the damage comes sooner. */
+  private static final long IMMEDIATE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /** A finding and the time of the first report that had it. */
+  public record Said(long atNanos, WatchdogReport.Finding finding) {}
+
+  /** Judges reports, which must be in order of time. */
+  public static ImpactVerdict of(
+      ClientImpact impact, List<Expectation> expectations, List<WatchdogLine> reports) {
+    List<WatchdogLine> since =
+        reports.stream().filter(line -> line.atNanos() - impact.faultFromNanos() >= 0).toList();
+    return new ImpactVerdict(
+        impact,
+        first(since, found -> found.severity().compareTo(Severity.WARNING) >= 0),
+        first(
+            since,
+            found ->
+                found.severity() == Severity.CRITICAL
+                    && expectations.stream()
+                        .anyMatch(truth -> truth.required() && truth.matches(found))));
+  }
+
+  private static @Nullable Said first(
+      List<WatchdogLine> reports, Predicate<WatchdogReport.Finding> wanted) {
+    for (WatchdogLine line : reports) {
+      for (WatchdogReport.Finding found : line.report().findings()) {
+        if (wanted.test(found)) {
+          return new Said(line.atNanos(), found);
+        }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns when the critical finding was due, in nanoseconds after the fault began: at the first
+   * lost lease or failed write, but not within the first 3s. Empty if there was no damage.
+   */
+  public OptionalLong dueAfterNanos() {
+    ClientImpact.Requests writes = impact.writesInFault();
+    LongStream.Builder damage = LongStream.builder();
+    impact.lostLeases().forEach(lost -> damage.add(lost.atNanos()));
+    if (writes.firstFailure() != null && writes.failed() * 100 > writes.sent() * DAMAGE_PERCENT) {
+      damage.add(writes.firstFailure().failedNanos());
+    }
+    return damage.build().map(at -> Math.max(at - impact.faultFromNanos(), IMMEDIATE_NANOS)).min();
+  }
+
+  /** Returns whether there was damage, and the critical finding came too late or never. */
+  public boolean missed() {
+    OptionalLong due = dueAfterNanos();
+    return due.isPresent()
+        && (critical == null || critical.atNanos() - impact.faultFromNanos() > due.getAsLong());
+  }
+}

@@ -1,0 +1,139 @@
+package io.etcdprobe.examples.lab.trace;
+
+import static io.etcdprobe.examples.lab.trace.GroundTruth.nanos;
+import static io.etcdprobe.examples.lab.trace.GroundTruth.seconds;
+
+import io.etcdprobe.examples.lab.score.ClientImpact;
+import io.etcdprobe.examples.lab.score.ClientImpact.Alert;
+import io.etcdprobe.examples.lab.score.ClientImpact.Failure;
+import io.etcdprobe.examples.lab.score.ClientImpact.LostLease;
+import io.etcdprobe.examples.lab.score.ClientImpact.Requests;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the lines of a ground truth that hold a {@link ClientImpact}. */
+final class ImpactLines {
+
+  private static final Pattern FAULT = Pattern.compile("fault (\\S+) (\\S+)");
+  private static final Pattern FELT =
+      Pattern.compile(
+          "felt (\\S+) sent=(\\d+) failed=(\\d+) longest=(\\S+)"
+              + "(?: first-failure-sent=(\\S+) first-failure=(\\S+))?");
+  private static final Pattern LEASE = Pattern.compile("lease-lost (\\S+) (\\S+)");
+  private static final Pattern ALERT =
+      Pattern.compile("alert (\\S+) (pending|firing) (\\S+) (\\S+)");
+  private static final String NO_ALERT = "alert none";
+
+  private final Map<String, Requests> felt = new HashMap<>();
+  private final List<LostLease> leases = new ArrayList<>();
+  private final List<Alert> alerts = new ArrayList<>();
+  private boolean alertsEvaluated;
+  private long from;
+  private long to;
+
+  /** Reads a line, and returns false if it is not one of these. */
+  boolean read(String line) {
+    Matcher match = FAULT.matcher(line);
+    if (match.matches()) {
+      from = nanos(match.group(1));
+      to = nanos(match.group(2));
+    } else if (match.usePattern(FELT).matches()) {
+      felt.put(
+          match.group(1),
+          new Requests(
+              Integer.parseInt(match.group(2)),
+              Integer.parseInt(match.group(3)),
+              nanos(match.group(4)),
+              match.group(5) == null
+                  ? null
+                  : new Failure(nanos(match.group(5)), nanos(match.group(6)))));
+    } else if (match.usePattern(LEASE).matches()) {
+      leases.add(new LostLease(nanos(match.group(1)), match.group(2)));
+    } else if (match.usePattern(ALERT).matches()) {
+      alerts.add(new Alert(nanos(match.group(1)), match.group(2), match.group(3), match.group(4)));
+      alertsEvaluated = true;
+    } else if (line.equals(NO_ALERT)) {
+      alertsEvaluated = true;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /**
+   * Returns what was read; null if there was no {@code felt} line.
+   *
+   * @throws IllegalArgumentException if only some of those lines were there
+   */
+  @Nullable ClientImpact impact() {
+    return felt.isEmpty()
+        ? null
+        : new ClientImpact(
+            from,
+            to,
+            felt("writes"),
+            felt("writes-in-fault"),
+            felt("reads"),
+            leases,
+            alertsEvaluated ? alerts : null);
+  }
+
+  private Requests felt(String kind) {
+    Requests requests = felt.get(kind);
+    if (requests == null) {
+      throw new IllegalArgumentException("the line 'felt " + kind + "' is missing");
+    }
+    return requests;
+  }
+
+  /** Returns the lines, with times in seconds since {@code startNanos}. */
+  static String text(ClientImpact impact, long startNanos) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "fault %s %s"
+            .formatted(
+                seconds(impact.faultFromNanos() - startNanos),
+                seconds(impact.faultToNanos() - startNanos)));
+    lines.add(line("writes", impact.writes(), startNanos));
+    lines.add(line("writes-in-fault", impact.writesInFault(), startNanos));
+    lines.add(line("reads", impact.reads(), startNanos));
+    for (LostLease lost : impact.lostLeases()) {
+      lines.add(
+          "lease-lost %s %s".formatted(seconds(lost.atNanos() - startNanos), lost.controller()));
+    }
+    if (impact.alerts() != null) {
+      if (impact.alerts().isEmpty()) {
+        lines.add(NO_ALERT);
+      }
+      for (Alert alert : impact.alerts()) {
+        lines.add(
+            "alert %s %s %s %s"
+                .formatted(
+                    seconds(alert.atNanos() - startNanos),
+                    alert.state(),
+                    alert.severity(),
+                    alert.name()));
+      }
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  private static String line(String kind, Requests requests, long startNanos) {
+    String line =
+        "felt %s sent=%d failed=%d longest=%s"
+            .formatted(kind, requests.sent(), requests.failed(), seconds(requests.longestNanos()));
+    Failure first = requests.firstFailure();
+    return first == null
+        ? line
+        : line
+            + " first-failure-sent=%s first-failure=%s"
+                .formatted(
+                    seconds(first.sentNanos() - startNanos),
+                    seconds(first.failedNanos() - startNanos));
+  }
+}

@@ -1,0 +1,83 @@
+package io.etcdprobe.examples.lab.score;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.examples.lab.score.ClientImpact.Failure;
+import io.etcdprobe.examples.lab.score.ClientImpact.LostLease;
+import io.etcdprobe.examples.lab.score.ClientImpact.Requests;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ImpactVerdictTest {
+
+  private static final long SECOND = 1_000_000_000L;
+  private static final List<Expectation> TRUTH =
+      List.of(
+          new Expectation(
+              "m1", List.of(Cause.DISK_STALL), Severity.CRITICAL, true, 10 * SECOND, 30 * SECOND),
+          new Expectation(
+              "m1", List.of(Cause.NO_LEADER), Severity.WARNING, false, 10 * SECOND, 30 * SECOND));
+
+  /** Returns the impact of a fault from 10s to 30s, during which 200 writes were sent. */
+  private static ClientImpact impact(int failed, int firstFailure, LostLease... lost) {
+    Requests writes =
+        new Requests(
+            200,
+            failed,
+            SECOND,
+            failed == 0 ? null : new Failure(10 * SECOND, firstFailure * SECOND));
+    return new ClientImpact(10 * SECOND, 30 * SECOND, writes, writes, writes, List.of(lost), null);
+  }
+
+  private static WatchdogLine said(int second, String member, String cause, Severity severity) {
+    return new WatchdogLine(
+        second * SECOND,
+        new WatchdogReport(
+            severity.key(), List.of(new WatchdogReport.Finding(member, cause, severity))));
+  }
+
+  private static boolean missed(ClientImpact impact, int criticalAt) {
+    return ImpactVerdict.of(
+            impact, TRUTH, List.of(said(criticalAt, "m1", "disk-stall", Severity.CRITICAL)))
+        .missed();
+  }
+
+  @Test
+  void failedWritesAreDamageAboveFivePercent() {
+    assertThat(missed(impact(10, 17), 25)).isFalse();
+    assertThat(missed(impact(11, 17), 25)).isTrue();
+  }
+
+  @Test
+  void theFindingIsDueAtTheFirstDamage() {
+    LostLease lost = new LostLease(20 * SECOND, "kube-scheduler");
+
+    assertThat(missed(impact(0, 0, lost), 19)).isFalse();
+    assertThat(missed(impact(0, 0, lost), 21)).isTrue();
+    assertThat(missed(impact(50, 17, lost), 19)).isTrue();
+  }
+
+  @Test
+  void immediateDamageLeavesThreeSeconds() {
+    assertThat(missed(impact(50, 11), 13)).isFalse();
+    assertThat(missed(impact(50, 11), 14)).isTrue();
+  }
+
+  @Test
+  void onlyACriticalFindingWithARequiredCauseDuringTheFaultCounts() {
+    ImpactVerdict verdict =
+        ImpactVerdict.of(
+            impact(50, 17),
+            TRUTH,
+            List.of(
+                said(9, "m1", "disk-stall", Severity.CRITICAL),
+                said(11, "m1", "disk-stall", Severity.WARNING),
+                said(12, "m2", "disk-stall", Severity.CRITICAL),
+                said(13, "m1", "no-leader", Severity.CRITICAL)));
+
+    assertThat(verdict.missed()).isTrue();
+    assertThat(verdict.warning()).extracting(ImpactVerdict.Said::atNanos).isEqualTo(11 * SECOND);
+  }
+}
