@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.DataHash;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -150,14 +152,23 @@ final class DataSampler implements AutoCloseable {
         .anyMatch(error -> error != null && error.kind() == ReadError.Kind.REFUSED);
   }
 
-  /** Hashes the same revision on all members. */
+  /**
+   * Hashes the same revision on all members. A member whose revision is an outlier does not choose
+   * it, because the others may differ only after that revision.
+   */
   private void hash(ClusterWindow window, Map<String, MemberSource> sources) {
-    long revision =
-        window.members().stream()
-            .filter(member -> sources.containsKey(member.id()))
-            .flatMap(member -> Stream.ofNullable(Lookback.last(member.canary().linearizable())))
-            .min(Comparator.naturalOrder())
-            .orElse(0L);
+    Map<Long, Long> lowestByDifferences = new TreeMap<>();
+    for (MemberWindow member : window.members()) {
+      Long own = Lookback.last(member.canary().linearizable());
+      if (own != null && sources.containsKey(member.id())) {
+        long differences =
+            window.members().stream()
+                .filter(other -> !other.is(member) && Divergence.byRevision(member, other, window))
+                .count();
+        lowestByDifferences.merge(differences, own, Math::min);
+      }
+    }
+    long revision = lowestByDifferences.values().stream().findFirst().orElse(0L);
     if (revision == 0) {
       return;
     }

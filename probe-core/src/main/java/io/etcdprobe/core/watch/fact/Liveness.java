@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
@@ -135,10 +136,18 @@ final class Liveness {
    * open.
    */
   static boolean starting(MemberWindow member, ClusterWindow cluster) {
-    return (!member.everAnswered() && joined(member, cluster))
+    return (!member.everAnswered() && (joined(member, cluster) || peerCertificateExpired(cluster)))
         || waitsForASnapshot(member, cluster)
         || LaggingMembers.writes(member, cluster)
         || Lookback.startedWithin(member.raft(), cluster.nowNanos(), Thresholds.STARTING_NANOS);
+  }
+
+  /** Returns whether a member that has restarted may be unable to reconnect to its peers. */
+  private static boolean peerCertificateExpired(ClusterWindow cluster) {
+    return cluster.certificates().stream()
+        .filter(chain -> chain.use() == CertificateChain.Use.PEER)
+        .flatMap(chain -> chain.certificates().stream())
+        .anyMatch(certificate -> certificate.notAfter().isBefore(cluster.now()));
   }
 
   /**

@@ -1,9 +1,11 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -166,7 +168,12 @@ public final class ClusterReport {
    */
   private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {
-      return WatchStatus.UNKNOWN;
+      // Other findings may be the fault of the probe's network, but a certificate was read.
+      boolean expired =
+          findings.stream()
+              .anyMatch(it ->
+                  it.cause() == Cause.CERTIFICATE_EXPIRY && it.severity() == Severity.CRITICAL);
+      return expired ? WatchStatus.CRITICAL : WatchStatus.UNKNOWN;
     }
     WatchStatus status = WatchStatus.of(findings);
     return status == WatchStatus.OK && !tested ? WatchStatus.UNKNOWN : status;

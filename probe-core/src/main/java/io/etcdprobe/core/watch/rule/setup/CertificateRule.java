@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.rule.setup;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.Certificate;
 import io.etcdprobe.core.watch.member.CertificateChain;
@@ -72,7 +73,9 @@ public final class CertificateRule implements Rule {
             "seconds_until_expiry",
             Duration.between(now, first.certificate.notAfter()).toSeconds(),
             first.chain.source())
-        .advice(advice(due));
+        .advice(advice(due))
+        // Until the member list is read, a member has a provisional name.
+        .after(Thresholds.LASTING_NANOS);
   }
 
   private static String name(Due due) {

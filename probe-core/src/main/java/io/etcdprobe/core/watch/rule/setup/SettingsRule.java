@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.FlagsReading;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -74,7 +75,9 @@ public final class SettingsRule implements Rule {
             member.equals(Finding.CLUSTER)
                 ? "restart the members one at a time with " + fix
                 : "when etcd-probe can-stop %s allows it, restart %s with %s"
-                    .formatted(member, member, fix));
+                    .formatted(member, member, fix))
+        // Until the member list is read, a member has a provisional name.
+        .after(Thresholds.LASTING_NANOS);
   }
 
   /** Returns whether a member was recently restarted without the others, or that is unknown. */
@@ -164,7 +167,7 @@ public final class SettingsRule implements Rule {
     List<String> flagged = new ArrayList<>();
     List<String> unflagged = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
-      RaftReading raft = Lookback.last(member.raft());
+      RaftReading raft = lastBeforeMetrics(member, member.raft());
       if (raft != null && raft.timing() != null) {
         flagged.add(member.name());
       } else if (raft != null && member.live() && timing(member) == null) {
@@ -186,7 +189,7 @@ public final class SettingsRule implements Rule {
 
   /** Prefers the command line, which is read in the same way for local and remote members. */
   private static @Nullable ElectionTiming timing(MemberWindow member) {
-    RaftReading raft = Lookback.last(member.raft());
+    RaftReading raft = lastBeforeMetrics(member, member.raft());
     FlagsReading start = member.local().start();
     if (raft != null && raft.timing() != null) {
       return raft.timing();
@@ -207,8 +210,7 @@ public final class SettingsRule implements Rule {
   }
 
   private static void versions(ClusterWindow cluster, List<Difference> all) {
-    Map<EtcdVersion, List<String>> versions =
-        group(cluster, member -> EtcdVersion.parse(member.version()).orElse(null));
+    Map<EtcdVersion, List<String>> versions = group(cluster, SettingsRule::version);
     if (versions.size() < 2) {
       return;
     }
@@ -221,6 +223,28 @@ public final class SettingsRule implements Rule {
         names.forEach(name -> all.add(new Difference(name, minor, text, "etcd " + newest)));
       }
     });
+  }
+
+  private static @Nullable EtcdVersion version(MemberWindow member) {
+    MetricsReading page = Lookback.last(member.metrics());
+    StatusReading status = lastBeforeMetrics(member, member.status());
+    return EtcdVersion.parse(page == null ? "" : page.serverVersion())
+        .or(() -> EtcdVersion.parse(status == null ? "" : status.version()))
+        .orElse(null);
+  }
+
+  /**
+   * Returns the last response that is not newer than the member's metrics. Only they have the start
+   * time, so a newer one could show the settings of a restart that is not known yet.
+   */
+  private static <T> @Nullable T lastBeforeMetrics(
+      MemberWindow member, List<ReadResult<T>> results) {
+    ReadResult<MetricsReading> page =
+        member.metrics().reversed().stream().filter(ReadResult::ok).findFirst().orElse(null);
+    return Lookback.last(
+        results.stream()
+            .filter(each -> page == null || page.endNanos() - each.endNanos() >= 0)
+            .toList());
   }
 
   /** Returns the names of the members by their value, without those whose value is unknown. */

@@ -4,12 +4,20 @@ import static io.etcdprobe.core.watch.judge.Samples.cluster;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.judge.ClusterJudge;
+import io.etcdprobe.core.watch.judge.ClusterReport;
+import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.Certificate;
 import io.etcdprobe.core.watch.member.CertificateChain;
 import io.etcdprobe.core.watch.member.CertificateChain.Use;
+import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +65,29 @@ class CertificateRuleTest {
 
     assertThat(found.stream().map(each -> each.severity().key()).collect(Collectors.joining()))
         .isEqualTo(severity);
+  }
+
+  @Test
+  void isCriticalIfAnExpiredCertificateKeepsTheProbeOut() {
+    ClusterWindow window =
+        RecordBuilder.from(cluster(leader().silent(ReadError.Kind.TLS, 5)))
+            .with(
+                "certificates",
+                List.of(chain(Use.SERVER, "m1", certificate("m1", "ca", "P365D", "-P1D"))))
+            .build();
+    ClusterJudge judge = new ClusterJudge(0, () -> {});
+    judge.evaluate(
+        RecordBuilder.from(window)
+            .with("nowNanos", window.nowNanos() - Thresholds.LASTING_NANOS)
+            .build());
+    Evaluation evaluation = judge.evaluate(window);
+    WatchReadings readings = new WatchReadings(window, List.of(), List.of(), 0, 0, 0);
+
+    WatchReport report =
+        ClusterReport.of(readings, evaluation.facts(), evaluation.findings(), null);
+
+    assertThat(report.answering()).isZero();
+    assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
   }
 
   @Test
