@@ -167,7 +167,8 @@ groups:
     rules:
       - alert: EtcdProbeFindingCritical
         # If one member of three is down, the finding is critical. EtcdProbeNoSpareMember gives a reboot five minutes.
-        expr: member_cause:etcd_probe_finding_severity:agreed{cause!~"member-down|network-partition"} >= 3
+        # writes-stalled has its own alert too.
+        expr: member_cause:etcd_probe_finding_severity:agreed{cause!~"member-down|network-partition|writes-stalled"} >= 3
         for: 15s
         labels:
           severity: critical
@@ -254,6 +255,19 @@ groups:
             {{ $value | printf "%.0f" }} changes in 15 minutes; a rolling restart makes one for each member at most.
           runbook: docs/runbook.md#etcdprobeleaderflaps
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleaderflaps'
+      - alert: EtcdProbeWritesStalled
+        # The metric covers a minute, so a stall between two scrapes is not missed.
+        expr: max by (job, namespace, cluster) (etcd_probe_cluster_longest_commit_stall_seconds) >= 5
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} stopped committing writes.
+          description: >-
+            No write committed for {{ $value | humanizeDuration }} within the last minute. If the cluster serves
+            Kubernetes, its controllers lose their leases after 10s.
+          runbook: docs/runbook.md#etcdprobewritesstalled
+          runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobewritesstalled'
       - alert: EtcdProbeNoLeader
         expr: >-
           max by (job, namespace, cluster) (member:etcd_probe_member_is_leader:agreed) < 0.5

@@ -85,7 +85,6 @@ spec:
             quantile by (job, namespace, cluster) (0.5,
             increase(etcd_probe_cluster_leader_changes_total[15m]) - increase(etcd_probe_cluster_leader_moves_total[15m])
             or increase(etcd_probe_cluster_leader_changes_total[15m]))
-
     - name: etcd-probe-disk-alerts
       rules:
         - alert: EtcdProbeDiskStallLosesLeadership
@@ -246,7 +245,8 @@ spec:
       rules:
         - alert: EtcdProbeFindingCritical
           # If one member of three is down, the finding is critical. EtcdProbeNoSpareMember gives a reboot five minutes.
-          expr: member_cause:etcd_probe_finding_severity:agreed{cause!~"member-down|network-partition"} >= 3
+          # writes-stalled has its own alert too.
+          expr: member_cause:etcd_probe_finding_severity:agreed{cause!~"member-down|network-partition|writes-stalled"} >= 3
           for: 15s
           labels:
             severity: critical
@@ -333,6 +333,19 @@ spec:
               {{ $value | printf "%.0f" }} changes in 15 minutes; a rolling restart makes one for each member at most.
             runbook: docs/runbook.md#etcdprobeleaderflaps
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleaderflaps'
+        - alert: EtcdProbeWritesStalled
+          # The metric covers a minute, so a stall between two scrapes is not missed.
+          expr: max by (job, namespace, cluster) (etcd_probe_cluster_longest_commit_stall_seconds) >= 5
+          for: 0s
+          labels:
+            severity: critical
+          annotations:
+            summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} stopped committing writes.
+            description: >-
+              No write committed for {{ $value | humanizeDuration }} within the last minute. If the cluster serves
+              Kubernetes, its controllers lose their leases after 10s.
+            runbook: docs/runbook.md#etcdprobewritesstalled
+            runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobewritesstalled'
         - alert: EtcdProbeNoLeader
           expr: >-
             max by (job, namespace, cluster) (member:etcd_probe_member_is_leader:agreed) < 0.5
@@ -550,7 +563,6 @@ spec:
             description: It has used {{ $value | humanizePercentage }} of a processor for half an hour.
             runbook: docs/runbook.md#etcdprobeexpensive
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeexpensive'
-
     - name: etcd-members
       rules:
         - alert: EtcdWalSyncStallLosesLeadership
@@ -798,6 +810,8 @@ spec:
             runbook: docs/runbook.md#etcdcommitsstand
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitsstand'
         - alert: EtcdLeaderChangesOften
+          # Planned moves are subtracted. MoveLeader also succeeds if it names the current leader, so a member's requests
+          # count only if it lost the leadership at least as often.
           expr: >-
             sum by (job, namespace, cluster) (
             quantile by (job, namespace, cluster) (0.5, increase(etcd_server_leader_changes_seen_total[15m]))

@@ -403,6 +403,23 @@ tests:
               runbook: "docs/runbook.md#etcdprobenoleader"
               runbook_url: "docs/runbook.md#etcdprobenoleader"
               summary: "The cluster watched by control-plane-probe has no leader."
+  # An election stops commits for 2s, and later all disks hang for 12s.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_probe_cluster_longest_commit_stall_seconds{job="control-plane-probe", instance="m1:9579"}', values: '0 0 2 0 0 12 0 0'}
+      - {series: 'etcd_probe_cluster_longest_commit_stall_seconds{job="control-plane-probe", instance="m2:9579"}', values: '0 0 1 0 0 11 0 0'}
+    alert_rule_test:
+      - {alertname: EtcdProbeWritesStalled, eval_time: 2m, exp_alerts: []}
+      - alertname: EtcdProbeWritesStalled
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: "control-plane-probe", severity: "critical"}
+            exp_annotations:
+              description: "No write committed for 12s within the last minute. If the cluster serves Kubernetes, its controllers lose their leases after 10s."
+              runbook: "docs/runbook.md#etcdprobewritesstalled"
+              runbook_url: "docs/runbook.md#etcdprobewritesstalled"
+              summary: "The cluster watched by control-plane-probe stopped committing writes."
+      - {alertname: EtcdProbeWritesStalled, eval_time: 7m, exp_alerts: []}
   # One sidecar does not reach m3, then two.
   - interval: 1m
     input_series:

@@ -19,6 +19,9 @@
     <article class="card finding ${card.look().style()}">
       <h3><span class="badge">${card.look().word()}</span> <bdi>${finding.member()}</bdi>: ${finding.cause().text()}</h3>
       <p><bdi>${finding.text()}</bdi></p>
+      @if(!finding.impact().isEmpty())
+        <p><strong>Impact: </strong><bdi>${finding.impact()}</bdi></p>
+      @endif
       @if(!finding.advice().isEmpty())
         <p class="advice"><strong>What to do: </strong><bdi>${finding.advice()}</bdi></p>
       @endif

@@ -116,6 +116,7 @@ public final class SidecarReports {
                 Severity.WARNING,
                 WatchReports.NOW.minusSeconds(5),
                 names[0] + " is slow",
+                "Writes through " + names[0] + " take 30 ms at the moment.",
                 List.of(new Evidence("mean_seconds", 0.03, names[0])),
                 "look at " + names[0],
                 List.of(

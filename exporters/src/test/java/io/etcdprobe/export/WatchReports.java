@@ -141,6 +141,7 @@ public final class WatchReports {
               Severity.values()[findings.size() % 3],
               NOW.plusSeconds(findings.size() - 3),
               evil,
+              evil,
               List.of(
                   new Evidence(evil, Double.NaN, evil),
                   new Evidence(evil, 1, "again"),

@@ -52,7 +52,7 @@ public final class Replay implements AutoCloseable {
       return new Step(
           now - startNanos,
           evaluation,
-          ClusterReport.of(readings, evaluation.facts(), evaluation.findings(), null));
+          ClusterReport.of(readings, evaluation, evaluation.findings(), null));
     } catch (RuntimeException rejected) {
       // The rules expect values that the samplers can produce. An edited trace may have others.
       throw trace.impossibleValue(rejected);

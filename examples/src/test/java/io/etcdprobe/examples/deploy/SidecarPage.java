@@ -86,6 +86,7 @@ final class SidecarPage implements AutoCloseable {
             Severity.CRITICAL,
             Instant.now(),
             "fdatasync took 1.2 s",
+            "",
             List.of(),
             "move the leader",
             List.of(

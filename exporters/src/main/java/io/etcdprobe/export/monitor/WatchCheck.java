@@ -41,6 +41,7 @@ record WatchCheck(WatchReport report) {
         identity(worst)
             + ": "
             + worst.text()
+            + (worst.impact().isEmpty() ? "" : ". " + worst.impact().replaceFirst("\\.$", ""))
             + (worst.advice().isEmpty() ? "" : ". What to do: " + worst.advice())
             + others(wrong.subList(1, wrong.size())),
         figures());

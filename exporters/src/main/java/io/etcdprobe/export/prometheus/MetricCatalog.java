@@ -250,6 +250,10 @@ public enum MetricCatalog {
       "etcd_probe_cluster_leader_moves_total",
       COUNTER,
       "Planned moves (etcdctl move-leader) among the leader changes."),
+  CLUSTER_COMMIT_STALL(
+      "etcd_probe_cluster_longest_commit_stall_seconds",
+      GAUGE,
+      "Longest time in the last minute for which requests waited and no write committed, seconds."),
   HEARTBEAT_INTERVAL(
       "etcd_probe_heartbeat_interval_seconds",
       GAUGE,

@@ -187,6 +187,7 @@ final class WatchSeries {
         families.put(MetricCatalog.MEMBER_UNWATCHED, 1, name, missing.kind().key()));
     families.put(MetricCatalog.CLUSTER_LEADER_CHANGES, cluster.leaderChanges());
     families.put(MetricCatalog.CLUSTER_LEADER_MOVES, cluster.leaderMoves());
+    families.putSeconds(MetricCatalog.CLUSTER_COMMIT_STALL, cluster.longestCommitStallNanos());
     String leader = LabelText.of(cluster.leader());
     if (!leader.isEmpty() && members.keySet().stream().limit(most).noneMatch(leader::equals)) {
       // A cluster whose leader is not watched has a leader too.

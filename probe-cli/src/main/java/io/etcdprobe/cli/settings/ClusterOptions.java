@@ -108,7 +108,10 @@ public record ClusterOptions(
           "do not watch which keys are written; findings on space and load then name no keys");
   static final Setting<Duration> INTERVAL =
       Setting.ofLocal(
-          "interval", INTERVALS, "2s", "interval of requests to each source of the local member");
+          "interval",
+          INTERVALS,
+          "2s",
+          "interval of requests to the local member; test writes are sent twice as often");
   static final Setting<Duration> PEER_INTERVAL =
       Setting.ofLocal(
           "peer-interval",

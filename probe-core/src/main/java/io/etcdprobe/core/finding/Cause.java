@@ -91,6 +91,11 @@ public enum Cause implements Keyed {
   /** The cluster has no leader. */
   NO_LEADER(
       "no leader", "bring back the members that are down, and the network between the members"),
+  /** Requests are waiting, and the cluster commits nothing. */
+  WRITES_STALLED(
+      "writes are not committing",
+      "fix the members' findings first. If there are none, check the storage that the members"
+          + " share, on each host: iostat -x 1 5; dmesg | tail"),
   /** Leaders change again and again. */
   LEADER_FLAPPING(
       "leader changes",

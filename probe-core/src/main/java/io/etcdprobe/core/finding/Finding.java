@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 import java.time.Instant;
 import java.util.List;
 
@@ -15,6 +16,7 @@ import java.util.List;
  * @param severity how bad
  * @param since when it began, UTC
  * @param text one sentence with the figures that matter
+ * @param impact what clients feel now, or will feel if it lasts
  * @param evidence those figures by their names, which have the units
  * @param advice what to do next
  * @param contributors the processes or groups that used the disk, the processors or the memory more
@@ -26,6 +28,7 @@ public record Finding(
     Severity severity,
     Instant since,
     String text,
+    @MaybeUnknown String impact,
     @JsonSerialize(converter = Evidence.ToMap.class)
         @JsonDeserialize(converter = Evidence.FromMap.class)
         @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -42,7 +45,7 @@ public record Finding(
     contributors = List.copyOf(contributors);
   }
 
-  /** A finding without contributors. */
+  /** Creates a finding without an impact or contributors. */
   public Finding(
       String member,
       Cause cause,
@@ -51,7 +54,7 @@ public record Finding(
       String text,
       List<Evidence> evidence,
       String advice) {
-    this(member, cause, severity, since, text, evidence, advice, List.of());
+    this(member, cause, severity, since, text, "", evidence, advice, List.of());
   }
 
   /**
@@ -61,6 +64,11 @@ public record Finding(
    */
   public Finding with(String sentence, List<Contributor> others) {
     return new Finding(
-        member, cause, severity, since, text + ". " + sentence, evidence, advice, others);
+        member, cause, severity, since, text + ". " + sentence, impact, evidence, advice, others);
+  }
+
+  /** Returns the same finding with this description of what clients feel. */
+  public Finding withImpact(String felt) {
+    return new Finding(member, cause, severity, since, text, felt, evidence, advice, contributors);
   }
 }

@@ -50,6 +50,9 @@ public record WatchReport(
    * @param quorum how many voting members are needed
    * @param leaderChanges changes of the leader since the watch began
    * @param leaderMoves how many of them were planned moves (etcdctl move-leader)
+   * @param longestCommitStallNanos the longest time in the last minute for which requests waited
+   *     and no write committed, nanoseconds. It is sampled about once a second, so a stall can be
+   *     that much longer. Null if no member has answered a test request
    * @param apiServers the Kubernetes API servers; null unless the cluster is known to serve
    *     Kubernetes
    */
@@ -65,6 +68,7 @@ public record WatchReport(
       @MaybeUnknown int quorum,
       long leaderChanges,
       @JsonSetter(nulls = Nulls.SET) long leaderMoves,
+      @Nullable Long longestCommitStallNanos,
       @Nullable List<ApiServer> apiServers) {
 
     /** Creates the only watched cluster, without planned moves. */
@@ -76,15 +80,10 @@ public record WatchReport(
         int learners,
         int quorum,
         long leaderChanges) {
-      this(null, Map.of(), "", id, term, leader, size, learners, quorum, leaderChanges, 0, null);
-    }
-
-    /** Returns the same cluster with these Kubernetes API servers. */
-    public Cluster serving(List<ApiServer> servers) {
-      return new Cluster(
-          name,
-          labels,
-          trouble,
+      this(
+          null,
+          Map.of(),
+          "",
           id,
           term,
           leader,
@@ -92,8 +91,9 @@ public record WatchReport(
           learners,
           quorum,
           leaderChanges,
-          leaderMoves,
-          List.copyOf(servers));
+          0,
+          null,
+          null);
     }
   }
 
@@ -174,6 +174,7 @@ public record WatchReport(
             cluster.quorum,
             cluster.leaderChanges,
             cluster.leaderMoves,
+            cluster.longestCommitStallNanos,
             cluster.apiServers),
         members,
         unwatched,

@@ -21,6 +21,9 @@ final class History<T> {
 
   private @Nullable T lastAnswer;
 
+  /** When the request in progress was sent, monotonic; null if there is none. */
+  private @Nullable Long sentNanos;
+
   /** The last result of {@link #all}; null if an outcome came since. */
   private @Nullable List<ReadResult<T>> copy;
 
@@ -41,7 +44,18 @@ final class History<T> {
     this.keptNanos = keptNanos;
   }
 
+  /** Notes that a request was sent. It is in progress until its result is added. */
+  synchronized void sent(long nowNanos) {
+    sentNanos = nowNanos;
+  }
+
+  /** Returns for how long the request in progress has waited, in nanoseconds; 0 without one. */
+  synchronized long waitingNanos(long nowNanos) {
+    return sentNanos == null ? 0 : Math.max(0, nowNanos - sentNanos);
+  }
+
   synchronized void add(ReadResult<T> outcome) {
+    sentNanos = null;
     copy = null;
     while (outcomes.size() >= kept
         || (outcomes.size() >= atLeast

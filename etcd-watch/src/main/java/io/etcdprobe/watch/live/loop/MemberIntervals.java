@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param health of {@code /health}
  * @param alarms of the list of alarms
  * @param members of the member list
+ * @param supervised whether a hanging test write makes the watch poll all members every second
  */
 record MemberIntervals(
     SourceInterval usual,
@@ -21,7 +22,8 @@ record MemberIntervals(
     SourceInterval metrics,
     SourceInterval health,
     SourceInterval alarms,
-    SourceInterval members) {
+    SourceInterval members,
+    boolean supervised) {
 
   /** A read proves that a member serves, for the metric of can-stop. */
   private static final Duration IDLE_PEER_READ = Duration.ofSeconds(48);
@@ -34,12 +36,14 @@ record MemberIntervals(
   /** Returns the intervals of a member that is polled alike whether or not there are findings. */
   static MemberIntervals of(SourceInterval usual, SourceInterval metrics) {
     SourceInterval rare = usual.times(WatchOptions.RARELY);
-    return new MemberIntervals(usual, usual, usual, metrics, rare, rare, rare);
+    return new MemberIntervals(usual, usual, usual, metrics, rare, rare, rare, false);
   }
 
   /**
    * Returns the intervals of a sidecar's own member. While there is no finding, a test write shows
-   * whatever reads, the status, the health check and the list of alarms would.
+   * whatever reads, the status, the health check and the list of alarms would. It is sent as often
+   * as the Raft state is read, so that a cluster that stops committing is reported well before
+   * Kubernetes controllers lose their leases.
    *
    * @param written whether test writes are sent
    */
@@ -49,12 +53,13 @@ record MemberIntervals(
         ? new MemberIntervals(
             rareStatus(),
             read.idling(IDLE_LOCAL_READ),
-            write,
+            SourceInterval.always(write.nanos() / 2),
             metrics,
             rareHealth,
             alarms.idling(IDLE_REDUNDANT),
-            members)
-        : new MemberIntervals(usual, read, write, metrics, rareHealth, alarms, members);
+            members,
+            true)
+        : new MemberIntervals(usual, read, write, metrics, rareHealth, alarms, members, false);
   }
 
   /** Only every fourth of these requests is sent while the other sources respond. */
@@ -75,6 +80,7 @@ record MemberIntervals(
         metrics.idling(IDLE_REDUNDANT),
         health.idling(IDLE_REDUNDANT),
         alarms.idling(IDLE_REDUNDANT),
-        members.idling(IDLE_REDUNDANT));
+        members.idling(IDLE_REDUNDANT),
+        false);
   }
 }

@@ -23,7 +23,7 @@ final class MemberSampler implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** A linearizable read that takes this much longer than the fastest one is unusual. */
+  /** A test request that takes this much longer than the fastest one is unusual. */
   private static final long PULSE_HANGS_NANOS = SECOND / 4;
 
   /** The window of the network rules. */
@@ -44,11 +44,6 @@ final class MemberSampler implements AutoCloseable {
   private final RareRequest rareRaft = new RareRequest();
   private final RareRequest rareStatus = new RareRequest();
   private final RareRequest rareSerializable = new RareRequest();
-
-  /** When the last read that needs the quorum began, and whether it is under way. */
-  private volatile long pulseAt;
-
-  private volatile boolean pulsing;
 
   /** Used by the pulse's thread only. */
   private boolean pulseWasLate;
@@ -111,7 +106,7 @@ final class MemberSampler implements AutoCloseable {
     start("status", usual, this::pollStatus);
     start("serializable", usual, () -> pollSerializable(key));
     if (canary.written()) {
-      start("put", intervals.write(), () -> pollQuorum(member.puts, () -> source.emptyWrite(key)));
+      start("put", intervals.write(), () -> pollWrite(key, intervals.supervised()));
     }
     start("health", intervals.health(), this::pollHealth);
     // These two have the same answer on every member.
@@ -217,14 +212,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   private void pollPulse(String key) throws InterruptedException {
-    pulseAt = clock.nanoTime();
-    pulsing = true;
-    ReadResult<Long> pulse;
-    try {
-      pulse = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
-    } finally {
-      pulsing = false;
-    }
+    ReadResult<Long> pulse = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
     boolean late =
         pulse.ok()
             && sharedLimits
@@ -236,18 +224,43 @@ final class MemberSampler implements AutoCloseable {
     pulseWasLate = late;
   }
 
-  /** Whether a read that needs the quorum has been under way for long. */
+  /** Returns whether a linearizable read has been in progress for unusually long. */
   boolean pulseHangs(long now) {
-    if (!pulsing) {
-      return false;
+    long waiting = member.linearizable.waitingNanos(now);
+    return waiting > PULSE_HANGS_NANOS
+        && waiting - sharedLimits.ownDelay().within(now - waiting, now)
+            > hangLimit(member.linearizable);
+  }
+
+  private static long hangLimit(History<Long> requests) {
+    long quickest = requests.quickest();
+    return (quickest == Long.MAX_VALUE ? 0 : quickest) + PULSE_HANGS_NANOS;
+  }
+
+  /**
+   * Sends a test write.
+   *
+   * @param supervised whether all members are polled at once if this write hangs. Otherwise that is
+   *     noticed only when it times out
+   */
+  private void pollWrite(String key, boolean supervised) throws InterruptedException {
+    if (supervised) {
+      long limit = hangLimit(member.puts);
+      clock.start(Thread.ofVirtual(), () -> hurryIfWriteHangs(limit));
     }
-    long since = pulseAt; // read after the flag, or it could be that of the pulse before
-    if (now - since <= PULSE_HANGS_NANOS) {
-      return false;
+    pollQuorum(member.puts, () -> source.emptyWrite(key));
+  }
+
+  private void hurryIfWriteHangs(long limitNanos) {
+    try {
+      clock.sleep(limitNanos);
+    } catch (InterruptedException closing) {
+      return;
     }
-    long quickest = member.linearizable.quickest();
-    long usual = quickest == Long.MAX_VALUE ? 0 : quickest;
-    return now - since - sharedLimits.ownDelay().within(since, now) > usual + PULSE_HANGS_NANOS;
+    // A write that has waited for less time is the next one.
+    if (member.puts.waitingNanos(clock.nanoTime()) >= limitNanos / 2) {
+      quiet.hurry();
+    }
   }
 
   /** Makes a request that needs the quorum. */
@@ -291,10 +304,10 @@ final class MemberSampler implements AutoCloseable {
       throws InterruptedException {
     ReadResult<T> outcome =
         history == member.linearizable
-            ? guarded(clock, request) // a pulse never waits for others, or it would seem to hang
+            ? send(history, request) // a pulse never waits for others, or it would seem to hang
             : sharedLimits
                 .requestLimiter()
-                .send(!history.fails() && !quorumSilent(), () -> guarded(clock, request));
+                .send(!history.fails() && !quorumSilent(), () -> send(history, request));
     long quickest = history.quickest();
     history.add(outcome); // first, so that a woken thread sees it
     if (quickest == Long.MAX_VALUE) {
@@ -307,6 +320,12 @@ final class MemberSampler implements AutoCloseable {
       quiet.disturb();
     }
     return outcome;
+  }
+
+  private <T> ReadResult<T> send(History<T> history, Callable<ReadResult<T>> request)
+      throws InterruptedException {
+    history.sent(clock.nanoTime());
+    return guarded(clock, request);
   }
 
   /** Whether the linearizable read hangs, or the last one did. */

@@ -326,7 +326,7 @@ public final class Watch implements AutoCloseable {
     return local.completed(
         ClusterReport.of(
             readings,
-            evaluation.facts(),
+            evaluation,
             findings,
             AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
   }
@@ -387,7 +387,11 @@ public final class Watch implements AutoCloseable {
         member.servesRaft(),
         member.health.all(),
         new MemberWindow.CanaryResults(
-            member.puts.all(), member.linearizable.all(), member.serializable.all()),
+            member.puts.all(),
+            member.linearizable.all(),
+            member.serializable.all(),
+            member.puts.waitingNanos(now),
+            member.linearizable.waitingNanos(now)),
         member.stalls.all(now),
         new MemberWindow.LocalReadings(
             here ? local.host() : List.of(),

@@ -97,18 +97,18 @@ public final class PollingThreads implements AutoCloseable {
   }
 
   /**
-   * @param dueIfInspecting when the source is due at the latest during an inspection
+   * @param dueIfHurrying when the source is due at the latest while all are polled every second
    */
-  private void await(PollingTimer timer, long dueIfInspecting) throws InterruptedException {
+  private void await(PollingTimer timer, long dueIfHurrying) throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();
       boolean quietly = quiet.at(now);
       if (!quietly) {
         timer.hurry(now);
       }
-      boolean inspecting = quiet.inspecting(now);
-      if (inspecting) {
-        timer.dueBy(dueIfInspecting - now < 0 ? now : dueIfInspecting);
+      boolean hurrying = quiet.hurrying(now);
+      if (hurrying) {
+        timer.dueBy(dueIfHurrying - now < 0 ? now : dueIfHurrying);
       }
       long left = timer.left(now);
       if (left <= 0) {
@@ -118,7 +118,7 @@ public final class PollingThreads implements AutoCloseable {
           left,
           () ->
               quiet.at(clock.nanoTime()) == quietly
-                  && quiet.inspecting(clock.nanoTime()) == inspecting);
+                  && quiet.hurrying(clock.nanoTime()) == hurrying);
       long woken = clock.nanoTime();
       ownDelay.woke(now + left, woken);
       timer.woke(woken);

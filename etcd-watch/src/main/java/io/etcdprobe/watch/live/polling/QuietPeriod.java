@@ -35,6 +35,7 @@ public final class QuietPeriod {
   private final AtomicBoolean eased = new AtomicBoolean();
   private volatile long disturbedAt;
   private volatile long inspectedAt;
+  private volatile long hurriedAt;
   private volatile boolean nothingFound;
   private volatile boolean ended;
 
@@ -45,6 +46,7 @@ public final class QuietPeriod {
     this.attention = attention;
     this.disturbedAt = disturbedAt;
     this.inspectedAt = clock.nanoTime() - INSPECTION_NANOS;
+    this.hurriedAt = inspectedAt;
   }
 
   /**
@@ -89,14 +91,25 @@ public final class QuietPeriod {
   }
 
   /** Ends the quiet period, and has sources polled every second for the next five seconds. */
-  public void inspect() {
+  public void hurry() {
     long now = clock.nanoTime();
-    boolean begins = !inspecting(now);
-    inspectedAt = now;
+    boolean begins = !hurrying(now);
+    hurriedAt = now;
     disturb();
     if (begins) {
       sleepers.forEach(Runnable::run);
     }
+  }
+
+  /** Returns whether {@link #hurry} was called recently. */
+  public boolean hurrying(long now) {
+    return now - hurriedAt < INSPECTION_NANOS;
+  }
+
+  /** Does what {@link #hurry} does, and asks for the readings that only {@code can-stop} needs. */
+  public void inspect() {
+    inspectedAt = clock.nanoTime();
+    hurry();
   }
 
   /** Returns whether {@link #inspect} was called recently. */

@@ -188,6 +188,7 @@ class FleetTest {
             Severity.WARNING,
             clock.instant(),
             "it stalls",
+            "",
             List.of(),
             "",
             List.of(backup));

@@ -412,7 +412,9 @@ class WatchByScriptTest {
       member("3").leader = "2";
     }
     seconds(5);
-    assertThat(found(1)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
+    assertThat(found(1))
+        .isEqualTo(
+            led ? List.of("cluster writes-stalled", "m1 disk-stall") : List.of("m2 disk-stall"));
 
     seconds(60);
     assertThat(found(50)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");

@@ -5,6 +5,8 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
@@ -19,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +147,7 @@ public final class DiskText {
         page.labelled(page.style().faint("note"), "note".length(), warning.text(), STATUS_COLUMNS);
       }
     }
+    impact();
     advice(NoiseText.advice(report));
     Forecast forecast = report.forecast();
     if (forecast != null) {
@@ -155,6 +159,23 @@ public final class DiskText {
       advice(ForecastText.advice(forecast));
     }
     page.blank();
+  }
+
+  /** Says what the longest stall would do. A pause of this process is no stall of the node. */
+  private void impact() {
+    Forecast forecast = report.forecast();
+    Optional<Stall> longest =
+        report.longestStalls(Integer.MAX_VALUE).stream()
+            .filter(stall -> stall.origin() != StallOrigin.PROBE)
+            .findFirst();
+    if (forecast != null && longest.isPresent()) {
+      page.labelled(
+          page.style().faint("impact"),
+          "impact".length(),
+          ClientDeadlines.stallImpact(
+              longest.get().nanos(), report.workload().timing(), forecast.members()),
+          STATUS_COLUMNS);
+    }
   }
 
   private void advice(@Nullable String advice) {

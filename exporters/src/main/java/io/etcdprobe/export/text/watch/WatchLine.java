@@ -151,10 +151,13 @@ public final class WatchLine {
     String what = finding.member() + " " + finding.cause().key();
     String severity = finding.severity().key();
     String now = event.event().key() + " " + what + " " + severity + ": " + finding.text();
+    String impact =
+        finding.impact().isEmpty() ? "" : "; impact: " + finding.impact().replaceFirst("\\.$", "");
     return switch (event.event()) {
-      case BEGAN -> now + (finding.advice().isEmpty() ? "" : "; advice: " + finding.advice());
+      case BEGAN ->
+          now + impact + (finding.advice().isEmpty() ? "" : "; advice: " + finding.advice());
       case WORSE, BETTER ->
-          now + " (was " + Objects.requireNonNull(event.severityBefore()).key() + ")";
+          now + " (was " + Objects.requireNonNull(event.severityBefore()).key() + ")" + impact;
       case ATTRIBUTED -> now;
       case ENDED ->
           "ended %s, was %s, after %s"

@@ -149,6 +149,10 @@ public final class WatchText {
         finding.member() + ": " + finding.cause().text() + since(finding.since()),
         SEVERITY_COLUMNS);
     page.labelled("", 0, finding.text(), SEVERITY_COLUMNS);
+    if (!finding.impact().isEmpty()) {
+      page.labelled(
+          page.style().faint("impact"), "impact".length(), finding.impact(), SEVERITY_COLUMNS);
+    }
     if (!finding.advice().isEmpty()) {
       page.labelled(
           page.style().faint("advice"), "advice".length(), finding.advice(), SEVERITY_COLUMNS);

@@ -69,12 +69,13 @@ public final class KeyEvidence {
   private static Finding changed(
       Finding finding, String text, List<Evidence> evidence, String advice) {
     return new Finding(
-        finding.member(),
-        finding.cause(),
-        finding.severity(),
-        finding.since(),
-        text,
-        evidence,
-        advice);
+            finding.member(),
+            finding.cause(),
+            finding.severity(),
+            finding.since(),
+            text,
+            evidence,
+            advice)
+        .withImpact(finding.impact());
   }
 }

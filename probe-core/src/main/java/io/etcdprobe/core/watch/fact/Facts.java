@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param probe when the probe itself was late
  * @param members the facts of each watched member
  * @param quorum how many voters are serving
+ * @param commitStallNanos how long requests have waited without any commit; 0 if they have not
  * @param sharedStalls the stalls that several members had at the same moment
  * @param apiServers the Kubernetes API servers, and the members that share a node with them
  */
@@ -24,6 +26,7 @@ public record Facts(
     ProbeLateness probe,
     List<MemberFacts> members,
     Quorum quorum,
+    long commitStallNanos,
     SharedStalls sharedStalls,
     ApiServers apiServers) {
 
@@ -43,6 +46,7 @@ public record Facts(
         ProbeLateness.of(window),
         List.copyOf(members),
         Quorum.of(members, window),
+        CommitStall.nanos(members, window),
         SharedStalls.of(members, window),
         ApiServers.of(window));
   }
@@ -86,6 +90,23 @@ public record Facts(
   public boolean waitedForCpu(MemberWindow member, Lookback.Step step, double seconds) {
     return of(member).pauses().stream().anyMatch(pause -> pause.overlaps(step))
         || of(member).lateness().during(step, seconds);
+  }
+
+  /**
+   * Returns whether there is direct evidence that a member waits, or recently waited, for its disk.
+   * That is the sidecar's own hanging write, or a WAL write that outlasted an election and was
+   * clearly longer than any time in which the process did not respond.
+   */
+  public boolean waitedForDisk(MemberFacts facts) {
+    long now = window.nowNanos();
+    double write = Math.max(WalHang.nanos(facts, window), facts.longestFsyncSeconds() * 1e9);
+    long silent =
+        facts.recentPauses(now).stream()
+            .mapToLong(Pause::atLeastNanos)
+            .reduce(Lookback.unanswered(facts.member().raft(), now), Math::max);
+    return facts.blockedOnDisk()
+        || (write >= window.timing(facts.member()).leadershipLostNanos()
+            && write >= Thresholds.OUTLIER_FACTOR * (double) silent);
   }
 
   private static boolean leadsTo(PathState state, MemberWindow member) {

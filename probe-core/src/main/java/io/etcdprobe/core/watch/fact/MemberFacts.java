@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param unsafe whether it never waits for its disk, as with {@code --unsafe-no-fsync}
  * @param longestFsyncSeconds its longest recent WAL fdatasync
  * @param blockedOnDisk whether the sidecar's own write shows that it waits for its disk
+ * @param waitNanos how long it has kept the test requests waiting; see {@link RequestWait}
  * @param paths the paths to its peers; empty unless it runs on this machine
  */
 public record MemberFacts(
@@ -48,6 +49,7 @@ public record MemberFacts(
     boolean unsafe,
     double longestFsyncSeconds,
     boolean blockedOnDisk,
+    long waitNanos,
     List<PathState> paths) {
 
   /**
@@ -78,6 +80,7 @@ public record MemberFacts(
         WalSyncs.disabledByFlag(member) || WalSyncs.neverSyncs(member, cluster),
         WalSyncs.longestSeconds(member, cluster),
         WalSyncs.blockedOnDisk(member, cluster, pauses),
+        RequestWait.nanos(member, cluster),
         paths);
   }
 

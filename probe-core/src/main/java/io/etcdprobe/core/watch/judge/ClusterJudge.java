@@ -27,6 +27,10 @@ public final class ClusterJudge {
   private static final long MEMORY_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS + Thresholds.LINGER_NANOS;
 
+  /** A time without a commit, as one evaluation saw it. */
+  private record Stall(long atNanos, long nanos) {}
+
+  private final List<Stall> stalls = new ArrayList<>();
   private final FindingTracker tracker;
   private final Runnable between;
 
@@ -48,8 +52,20 @@ public final class ClusterJudge {
   public Evaluation evaluate(ClusterWindow window) {
     Facts facts = Facts.of(window);
     List<Fired> fired = fire(facts, tracker.lately(), between);
-    return new Evaluation(
-        facts, fired, tracker.update(remaining(fired), window.nowNanos(), window.now()));
+    List<Finding> findings =
+        tracker.update(remaining(fired, facts), window.nowNanos(), window.now()).stream()
+            .map(finding -> Impact.describe(finding, facts))
+            .toList();
+    return new Evaluation(facts, fired, findings, longestStall(facts));
+  }
+
+  private long longestStall(Facts facts) {
+    long now = facts.window().nowNanos();
+    stalls.removeIf(stall -> now - stall.atNanos > Thresholds.LONG_WINDOW_NANOS);
+    if (facts.commitStallNanos() > 0) {
+      stalls.add(new Stall(now, facts.commitStallNanos()));
+    }
+    return stalls.stream().mapToLong(Stall::nanos).max().orElse(0);
   }
 
   /** Returns the tracker, which also knows the suspicions that are not findings yet. */
@@ -99,8 +115,8 @@ public final class ClusterJudge {
                 .map(cause -> new Suppressed(cause, recent, row)));
   }
 
-  /** Returns the suspicions that are not suppressed, escalated where a row says so. */
-  static List<Suspicion> remaining(List<Fired> fired) {
+  /** Returns the suspicions that are not suppressed, escalated by a row or by their impact. */
+  static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
     Set<Suspicion> escalated = new HashSet<>();
     for (Fired effect : fired) {
       Suppressed suppressed = effect.suppressed();
@@ -114,6 +130,7 @@ public final class ClusterJudge {
         .filter(each -> each.suppressed() == null)
         .map(Fired::suspicion)
         .map(cause -> escalated.contains(cause) ? cause.withSeverity(Severity.CRITICAL) : cause)
+        .map(cause -> Impact.escalate(cause, facts))
         .toList();
   }
 }

@@ -45,10 +45,11 @@ public final class ClusterReport {
    */
   public static WatchReport of(
       WatchReadings readings,
-      Facts facts,
+      Evaluation evaluation,
       List<Finding> findings,
       @Nullable ClusterAvailability availability) {
     ClusterWindow window = readings.window();
+    Facts facts = evaluation.facts();
     List<MemberReport> members = new ArrayList<>();
     boolean answered = false;
     boolean overGrpc = false;
@@ -83,11 +84,14 @@ public final class ClusterReport {
             window.membership().known() ? window.quorum() : 0,
             readings.leaderChanges(),
             readings.leaderMoves(),
-            null);
+            overGrpc || evaluation.longestCommitStallNanos() > 0
+                ? evaluation.longestCommitStallNanos()
+                : null,
+            facts.servesKubernetes() ? facts.apiServers().all() : null);
     return new WatchReport(
         window.now(),
         status(findings, answered, overGrpc && !unproven),
-        facts.servesKubernetes() ? whole.serving(facts.apiServers().all()) : whole,
+        whole,
         members,
         readings.unwatched(),
         findings,

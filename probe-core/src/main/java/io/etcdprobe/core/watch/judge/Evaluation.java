@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param facts what the readings showed
  * @param fired every suspicion of every rule, including suppressed ones
  * @param findings the open findings, worst first
+ * @param longestCommitStallNanos the longest {@link Facts#commitStallNanos} of the last minute
  */
-public record Evaluation(Facts facts, List<Fired> fired, List<Finding> findings) {
+public record Evaluation(
+    Facts facts, List<Fired> fired, List<Finding> findings, long longestCommitStallNanos) {
 
   /**
    * A suspicion and what became of it.

@@ -24,6 +24,7 @@ import io.etcdprobe.core.watch.rule.process.LoadRule;
 import io.etcdprobe.core.watch.rule.process.PauseRule;
 import io.etcdprobe.core.watch.rule.process.VersionRule;
 import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
+import io.etcdprobe.core.watch.rule.raft.CommitRule;
 import io.etcdprobe.core.watch.rule.raft.MembershipRule;
 import io.etcdprobe.core.watch.rule.raft.RaftRule;
 import io.etcdprobe.core.watch.rule.raft.ServingRule;
@@ -55,6 +56,7 @@ public final class Rules {
           new RoundTripRule(),
           new NetworkRule(),
           new RaftRule(),
+          new CommitRule(),
           new QuotaRule(),
           new CompactionRule(),
           new DivergenceRule(),

@@ -46,7 +46,7 @@ public record Suppression(
     CAUSE_IS_AS_SEVERE,
     /** The cause can lengthen the fdatasync times that the member reports. */
     CAUSE_DISTORTS_FSYNC_TIMES,
-    /** The cause was measured directly, and the sidecar's own write hung when etcd was silent. */
+    /** The cause was measured directly, and the member waited for its disk. */
     BLOCKED_ON_DISK,
     /** The effect was inferred, not measured directly. */
     EFFECT_IS_INFERRED;
@@ -60,7 +60,7 @@ public record Suppression(
             cause.measured()
                 && facts.members().stream()
                     .anyMatch(each ->
-                        each.blockedOnDisk() && each.member().name().equals(cause.member()));
+                        facts.waitedForDisk(each) && each.member().name().equals(cause.member()));
         case EFFECT_IS_INFERRED -> !effect.measured();
       };
     }

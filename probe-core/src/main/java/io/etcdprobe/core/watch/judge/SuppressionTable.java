@@ -19,6 +19,7 @@ import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
 import static io.etcdprobe.core.finding.Cause.REVISION_WENT_BACK;
 import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
 import static io.etcdprobe.core.finding.Cause.SLOW_REQUESTS;
+import static io.etcdprobe.core.finding.Cause.WRITES_STALLED;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.BLOCKED_ON_DISK;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_DISTORTS_FSYNC_TIMES;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_AS_SEVERE;
@@ -65,7 +66,7 @@ public final class SuppressionTable {
           row(Set.of(DISK_STALL), Set.of(CPU_STARVED))
               .when(BLOCKED_ON_DISK, EFFECT_IS_INFERRED)
               .escalating()
-              .because("etcd can go completely silent while its disk hangs"),
+              .because("etcd can respond late or go completely silent while its disk hangs"),
           row(BLOCKED, Set.of(CPU_STARVED))
               .when(EFFECT_IS_INFERRED)
               .lingering()
@@ -151,14 +152,16 @@ public final class SuppressionTable {
               .because("one large message blocks the leader's heartbeats behind it"),
 
           // Problems of the whole cluster.
+          row(Set.of(NO_LEADER), Set.of(WRITES_STALLED))
+              .because("nothing is committed without a leader"),
           row(Set.of(NO_LEADER), Set.of(NETWORK_PARTITION))
               .on(CLUSTER)
               .when(EFFECT_IS_INFERRED)
               .because("no member has a leader"),
-          row(Set.of(NO_LEADER, MAINTENANCE), Set.of(OVERLOAD))
+          row(Set.of(NO_LEADER, WRITES_STALLED, MAINTENANCE), Set.of(OVERLOAD))
               .on(CLUSTER)
               .lingering()
-              .because("requests fail without a leader and during a restore"),
+              .because("requests fail while nothing is committed and during a restore"),
           row(Set.of(REVISION_WENT_BACK), Set.of(MAINTENANCE))
               .lingering()
               .because("both report the same restore"),

@@ -57,11 +57,15 @@ public record MemberWindow(
    * @param puts canary writes through this member
    * @param linearizable reads through this member that need the quorum
    * @param serializable reads, answered by this member alone
+   * @param putWaitingNanos how long the write in progress has waited; 0 if there is none
+   * @param linearizableWaitingNanos the same for the linearizable read
    */
   public record CanaryResults(
       List<ReadResult<Long>> puts,
       List<ReadResult<Long>> linearizable,
-      List<ReadResult<Long>> serializable) {
+      List<ReadResult<Long>> serializable,
+      long putWaitingNanos,
+      long linearizableWaitingNanos) {
 
     /** Copies the lists. */
     public CanaryResults {

@@ -347,22 +347,25 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void shouldCallALeaderThatHangsCriticalUntilAnotherOneLeads() {
+  void aSilentMemberIsCriticalWhileItLeadsOrKeepsRequestsWaiting() {
     Samples[] five = {
-      leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 3),
-      follower("m2").healthy(23),
-      follower("m3").healthy(23),
-      follower("m4").healthy(23),
-      follower("m5").healthy(23)
+      leader().healthy(20).silent(ReadError.Kind.TIMEOUT, 2),
+      follower("m2").healthy(22),
+      follower("m3").healthy(22),
+      follower("m4").healthy(22),
+      follower("m5").healthy(22)
     };
     assertThat(judge(five))
         .extracting(Suspicion::cause, Suspicion::severity)
         .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.CPU_STARVED, Severity.CRITICAL));
 
-    five[1] = follower("m2").healthy(20).state("StateLeader", "m2").healthy(3);
+    five[1] = follower("m2").healthy(20).state("StateLeader", "m2").healthy(2);
     assertThat(judge(five))
         .extracting(Suspicion::cause, Suspicion::severity)
         .containsExactly(org.assertj.core.groups.Tuple.tuple(Cause.CPU_STARVED, Severity.WARNING));
+
+    five[0].silent(ReadError.Kind.TIMEOUT, 1);
+    assertThat(judge(five)).extracting(Suspicion::severity).containsExactly(Severity.CRITICAL);
   }
 
   @Test

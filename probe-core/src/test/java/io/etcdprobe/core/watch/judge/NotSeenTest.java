@@ -180,7 +180,7 @@ class NotSeenTest {
   private static WatchReport report(ClusterWindow cluster) {
     return ClusterReport.of(
         new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
-        Facts.of(cluster),
+        new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
         List.of(),
         AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE));
   }
@@ -204,7 +204,7 @@ class NotSeenTest {
     WatchReport report =
         ClusterReport.of(
             new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0),
-            Facts.of(cluster),
+            new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
             notice,
             AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));
 

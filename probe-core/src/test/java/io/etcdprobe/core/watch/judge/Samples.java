@@ -65,6 +65,7 @@ public final class Samples {
   private double fsyncSum;
   private double commitSum;
   private long now;
+  private long writeWaitingNanos;
   private long aheadNanos;
   private String version = "3.5.30";
   private String state;
@@ -500,6 +501,12 @@ public final class Samples {
     return this;
   }
 
+  /** Sets for how long the test write in progress has waited. */
+  public Samples writeWaiting(long nanos) {
+    writeWaitingNanos = nanos;
+    return this;
+  }
+
   /** As if it had been asked only once in so many seconds, except for its raft state. */
   public Samples askedEvery(int seconds) {
     thin(metrics, seconds);
@@ -542,7 +549,7 @@ public final class Samples {
         raft,
         true,
         List.of(),
-        new MemberWindow.CanaryResults(puts, linearizable, serializable),
+        new MemberWindow.CanaryResults(puts, linearizable, serializable, writeWaitingNanos, 0),
         stalls,
         new MemberWindow.LocalReadings(host, peers, probe, null),
         metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
@@ -555,7 +562,8 @@ public final class Samples {
 
   /** Returns the suspicions that remain in a cluster with these recent findings. */
   public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
-    return ClusterJudge.remaining(ClusterJudge.fire(Facts.of(cluster), recent, () -> {}));
+    Facts facts = Facts.of(cluster);
+    return ClusterJudge.remaining(ClusterJudge.fire(facts, recent, () -> {}), facts);
   }
 
   public static ClusterWindow cluster(Samples... members) {

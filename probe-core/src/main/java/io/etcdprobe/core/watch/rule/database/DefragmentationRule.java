@@ -118,11 +118,11 @@ public final class DefragmentationRule implements Rule {
                     : ""))
         .evidence(evidence)
         .advice(
-            "it ends by itself"
+            "let it finish. Next time, "
                 + (cluster.voters() > 1
-                    ? "; defragment one member after the other, the leader last and after moving"
-                        + " the leadership away (etcdctl move-leader)"
-                    : "; it serves no requests meanwhile, so choose a quiet time"));
+                    ? "defragment one member at a time, after moving its clients and the leadership"
+                        + " (etcdctl move-leader) to another member"
+                    : "choose a quiet time, because it serves no requests meanwhile"));
   }
 
   private static String what(Defragmentation defragmentation, double seconds, double bytes) {

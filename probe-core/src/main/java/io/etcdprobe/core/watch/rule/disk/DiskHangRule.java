@@ -19,14 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A disk that hangs, while it hangs ({@link WalHang}). When it recovers, {@code DiskStallRule}
  * reports the length; a disk that never recovers is reported only here.
  *
- * <p>It is as severe as a stall of that length. Once etcd's own requests time out and it reports
- * itself as unhealthy, the member counts as down: that is critical if the cluster has no spare
- * member.
+ * <p>It is as severe as a stall of that length, or as the wait of its clients.
  */
 public final class DiskHangRule implements MemberRule {
-
-  /** Besides two election timeouts (server/config/config.go, ReqTimeout). */
-  private static final long REQUEST_NANOS = 5 * Lookback.SECOND;
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
@@ -42,25 +37,28 @@ public final class DiskHangRule implements MemberRule {
     long now = cluster.nowNanos();
     boolean leads = cluster.leads(member);
     boolean led = leads || member.ledBetween(now - nanos - Lookback.SECOND, now);
-    long givesUp = REQUEST_NANOS + 2 * cluster.timing(member).election().toNanos();
+    Severity severity =
+        StallSeverity.of(member, cluster).severity(new StallSeverity.Stalls(nanos / 1e9, 1, led));
     // After some seconds it no longer counts as serving.
     int hanging = LaggingMembers.standsStill(member.id(), cluster) ? 0 : 1;
-    boolean noneToSpare = !member.learner() && facts.quorum().margin() - hanging <= 0;
-    Severity severity =
-        nanos >= givesUp && noneToSpare
-            ? Severity.CRITICAL
-            : StallSeverity.of(member, cluster)
-                .severity(new StallSeverity.Stalls(nanos / 1e9, 1, led));
+    boolean othersCommit =
+        facts.quorum().margin() - hanging >= 0 && facts.commitStallNanos() < nanos / 2;
     return Suspicion.of(member, Cause.DISK_STALL, severity)
         .text(
             "a write to its WAL has hung for "
                 + FigureText.nanos(nanos)
                 + (leads ? " on the leader" : led ? ", since it led" : " on a follower")
-                + ", though the process answers: until the write ends, the member confirms nothing,"
-                + " as if it were down")
+                + ". etcd still accepts requests, so its clients wait instead of using another"
+                + " member")
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
-            "check the volume's device and the kernel's log on its host; stop no other member"
-                + " meanwhile");
+            othersCommit
+                ? ("stop etcd on %1$s, because clients avoid a dead member but wait for a hanging"
+                        + " one (check first: etcd-probe can-stop %1$s). Then look at its disk:"
+                        + " dmesg | tail")
+                    .formatted(member.name())
+                : "stop no member. Look at the disk of "
+                    + member.name()
+                    + ": iostat -x 1 5; dmesg | tail");
   }
 }

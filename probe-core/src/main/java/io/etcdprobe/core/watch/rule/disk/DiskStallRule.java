@@ -161,8 +161,8 @@ public final class DiskStallRule implements MemberRule {
                         ? "move the leadership away first (etcdctl move-leader); "
                         : "")
                     + Cause.DISK_STALL.advice(member.name()));
-    // The probe's own write is direct evidence. etcd's histogram also counts waits for a CPU.
-    return facts.of(member).blockedOnDisk() ? stall.asMeasured() : stall;
+    // etcd's histogram alone is no direct evidence, because it also counts waits for a CPU.
+    return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
   }
 
   private static String what(boolean byProbe, boolean hangs) {

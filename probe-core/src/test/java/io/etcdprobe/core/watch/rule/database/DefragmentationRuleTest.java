@@ -107,12 +107,16 @@ class DefragmentationRuleTest {
 
   @Test
   void shouldNotTakeTheOnlyMembersLoopForStuckMeanwhile() {
-    Samples only = leader().healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1).hanging(6);
+    Samples only = leader().healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1);
+    for (int second = 1; second <= 6; second++) {
+      // Raft still commits the entries, which then wait to be applied.
+      only.committed(10_000 + second).hanging(1);
+    }
 
     Suspicion found = only(cluster(only));
 
     assertThat(found.cause()).isEqualTo(Cause.DEFRAGMENTATION);
-    assertThat(found.severity()).isEqualTo(Severity.WARNING);
+    assertThat(found.severity()).isEqualTo(Severity.CRITICAL);
     assertThat(found.text()).doesNotContain("it leads");
   }
 

@@ -71,7 +71,7 @@ class RaftRuleTest {
                 follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 4),
                 follower("m3").healthy(20).silent(ReadError.Kind.REFUSED, 4)))
         .extracting(Suspicion::cause)
-        .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN);
+        .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN, Cause.WRITES_STALLED);
   }
 
   /** With 20,000 writes a second, 1,600 are on their way to a member that is 80 ms away. */
@@ -91,7 +91,7 @@ class RaftRuleTest {
 
   /** The WAL has a disk of its own, and that of the database hangs. */
   @ParameterizedTest
-  @CsvSource({"2, NONE", "5, WARNING", "8, CRITICAL"})
+  @CsvSource({"2, NONE", "5, CRITICAL", "8, CRITICAL"})
   void shouldNameALeaderThatAppliesNothing(int seconds, String severity) {
     assertThat(judge(appliesNothing(seconds, 0.002)))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
@@ -106,7 +106,7 @@ class RaftRuleTest {
 
     assertThat(Samples.judge(cluster(appliesNothing(8, 0.25)), List.of(slow)))
         .extracting(suspicion -> suspicion.cause() + " " + suspicion.severity())
-        .containsExactlyInAnyOrder("DISK_SLOW WARNING", "RAFT_STUCK CRITICAL");
+        .containsExactlyInAnyOrder("DISK_SLOW CRITICAL", "RAFT_STUCK CRITICAL");
   }
 
   private static Samples[] appliesNothing(int seconds, double commitBefore) {

@@ -1,0 +1,97 @@
+package io.etcdprobe.core.watch.fact;
+
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Measures for how long the whole cluster has committed nothing although requests are waiting.
+ *
+ * <p>An unchanged commit index alone may be an idle cluster, and a waiting request alone may be one
+ * sick follower. So both are needed, from the leader or from so many voters that the others are no
+ * quorum. A voter whose process is gone or stopped counts as one of them. A voter that the probe
+ * merely cannot reach does not.
+ */
+final class CommitStall {
+
+  private CommitStall() {}
+
+  /** Returns the length of the present stall in nanoseconds; 0 if there is none. */
+  static long nanos(List<MemberFacts> members, ClusterWindow cluster) {
+    long longest = members.stream().mapToLong(MemberFacts::waitNanos).max().orElse(0);
+    if (longest == 0) {
+      return 0;
+    }
+    long stalled = 0;
+    List<Long> waits = new ArrayList<>();
+    for (MemberFacts facts : members) {
+      if (facts.member().learner()) {
+        continue;
+      }
+      if (stopped(facts)) {
+        waits.add(longest);
+      } else if (readDuringWait(facts, cluster)) {
+        waits.add(facts.waitNanos());
+        stalled = cluster.leads(facts.member()) ? facts.waitNanos() : stalled;
+      }
+    }
+    int tolerated = cluster.voters() - cluster.quorum();
+    if (cluster.membership().known() && tolerated >= 0 && waits.size() > tolerated) {
+      waits.sort(Comparator.reverseOrder());
+      stalled = Math.max(stalled, waits.get(tolerated));
+    }
+    return Math.min(stalled, sinceCommit(cluster));
+  }
+
+  private static boolean stopped(MemberFacts facts) {
+    ReadError error = facts.unreachable();
+    return facts.member().everAnswered()
+        && (facts.unresponsive() || (error != null && error.kind() == ReadError.Kind.REFUSED));
+  }
+
+  /** Returns whether the member has shown its commit index since its requests began to wait. */
+  private static boolean readDuringWait(MemberFacts facts, ClusterWindow cluster) {
+    List<ReadResult<RaftReading>> raft = facts.member().raft();
+    return Lookback.fresh(raft, cluster.nowNanos()) != null
+        && cluster.nowNanos() - raft.getLast().endNanos() < facts.waitNanos();
+  }
+
+  /** Returns the time since the highest commit index was first seen, or a test write succeeded. */
+  private static long sinceCommit(ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    long highest = -1;
+    long age = Long.MAX_VALUE;
+    for (MemberWindow member : cluster.members()) {
+      RaftReading latest = Lookback.fresh(member.raft(), now);
+      if (latest != null && latest.commit() >= highest) {
+        long seen = unchangedFor(member, latest.commit(), now);
+        age = latest.commit() > highest ? seen : Math.max(age, seen);
+        highest = latest.commit();
+      }
+    }
+    for (MemberWindow member : cluster.members()) {
+      for (ReadResult<Long> put : member.canary().puts()) {
+        age = put.ok() ? Math.min(age, now - put.endNanos()) : age;
+      }
+    }
+    return Math.max(0, age);
+  }
+
+  private static long unchangedFor(MemberWindow member, long commit, long now) {
+    long age = 0;
+    for (ReadResult<RaftReading> result : member.raft().reversed()) {
+      RaftReading reading = result.answer();
+      if (reading != null && reading.commit() != commit) {
+        break;
+      }
+      age = reading == null ? age : now - result.endNanos();
+    }
+    return age;
+  }
+}

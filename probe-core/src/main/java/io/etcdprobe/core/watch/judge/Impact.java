@@ -1,0 +1,277 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Relates a problem to what etcd's clients feel. The rules find causes and rate the risk. This
+ * class raises the severity when the damage is already visible, and describes it.
+ */
+final class Impact {
+
+  private static final String LEASE = FigureText.nanos(ClientDeadlines.LEASE_NANOS);
+
+  private final Facts facts;
+  private final ClusterWindow cluster;
+  private final Cause cause;
+  private final String name;
+
+  /** Null for a problem of the whole cluster, or of a member that is not watched. */
+  private final @Nullable MemberWindow member;
+
+  private Impact(String name, Cause cause, Facts facts) {
+    this.facts = facts;
+    this.cluster = facts.window();
+    this.cause = cause;
+    this.name = name;
+    this.member =
+        cluster.members().stream()
+            .filter(each -> each.name().equals(name))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Returns the suspicion, at least as severe as the damage that was observed on its member. */
+  static Suspicion escalate(Suspicion suspicion, Facts facts) {
+    // A notice is too weak to explain damage, unless it is a defragmentation, which etcd announces.
+    if (suspicion.severity() == Severity.INFO && suspicion.cause() != Cause.DEFRAGMENTATION) {
+      return suspicion;
+    }
+    Severity damage = new Impact(suspicion.member(), suspicion.cause(), facts).damage();
+    return damage.compareTo(suspicion.severity()) > 0 ? suspicion.withSeverity(damage) : suspicion;
+  }
+
+  /** Returns the finding with what clients feel now, or will feel if it lasts. */
+  static Finding describe(Finding finding, Facts facts) {
+    return finding.withImpact(new Impact(finding.member(), finding.cause(), facts).text());
+  }
+
+  private Severity damage() {
+    if (member == null) {
+      return Severity.INFO;
+    }
+    if (cause == Cause.MEMBER_DOWN && hasApiServer()) {
+      // Its API server has no other member to turn to.
+      return RequestWait.severity(Lookback.failing(member.raft(), cluster.nowNanos()));
+    }
+    if (!blocksRequests()) {
+      return Severity.INFO;
+    }
+    if (cause != Cause.DEFRAGMENTATION && lostElection()) {
+      return Severity.CRITICAL;
+    }
+    // While the whole cluster stalls, requests also wait at followers that have done nothing wrong.
+    return clusterStalls() && !cluster.leads(member)
+        ? Severity.INFO
+        : RequestWait.severity(waitNanos());
+  }
+
+  private boolean blocksRequests() {
+    return cause.feltThroughAll() || cause == Cause.NETWORK_PARTITION;
+  }
+
+  private boolean clusterStalls() {
+    return RequestWait.severity(facts.commitStallNanos()) != Severity.INFO;
+  }
+
+  private long waitNanos() {
+    return member == null ? 0 : facts.of(member).waitNanos();
+  }
+
+  private boolean hasApiServer() {
+    return member != null && facts.apiServers().on(member).isPresent();
+  }
+
+  /** Returns whether the member was the leader when a recent election began. */
+  private boolean lostElection() {
+    MemberWindow own = member;
+    return own != null
+        && cluster.electionsNanos().stream()
+            .filter(election -> cluster.nowNanos() - election <= Thresholds.EVENT_WINDOW_NANOS)
+            .anyMatch(election -> own.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
+  }
+
+  private String text() {
+    return switch (cause) {
+      case WRITES_STALLED,
+          SHARED_STALL,
+          DISK_SLOW,
+          DISK_STALL,
+          CPU_STARVED,
+          NETWORK_SLOW,
+          NETWORK_LOSS,
+          SLOW_REQUESTS,
+          NETWORK_MTU,
+          NETWORK_PARTITION,
+          RAFT_STUCK,
+          FOLLOWER_LAGGING,
+          OVERLOAD,
+          DEFRAGMENTATION,
+          MAINTENANCE ->
+          delay();
+      case NO_LEADER -> "No write can commit without a leader. " + deadline();
+      case MEMBER_DOWN, NOT_SERVING -> absentApiServer() + redundancy();
+      case NOT_STARTED -> redundancy();
+      case NOT_REACHABLE ->
+          "Clients may feel nothing, but trouble on " + name + " would go unnoticed.";
+      case PEER_LINK_DOWN ->
+          "Clients feel nothing now, but if the leader fails, the others may not be able to elect"
+              + " one.";
+      case DISK_FULL ->
+          "etcd on "
+              + name
+              + " exits when it cannot write, and then its clients need another member.";
+      case QUOTA -> "At the quota, etcd rejects all writes except deletes. " + leases();
+      case ALARM -> "etcd rejects writes until the alarm is disarmed. " + leases();
+      case NOT_COMPACTED ->
+          "Clients feel nothing yet, but at the quota etcd will reject their writes.";
+      case FRAGMENTATION -> "Clients feel nothing, but the empty space counts toward the quota.";
+      case LEADER_FLAPPING -> election() + " That happens again with each election.";
+      case NOT_DURABLE ->
+          "Clients feel nothing now, but confirmed writes can be lost when a machine fails.";
+      case DATA_DIVERGED -> "Clients get different data depending on the member that they reach.";
+      case CERTIFICATE_EXPIRY ->
+          "Open connections keep working, but after the expiry no new one can be made, so a restart"
+              + " causes an outage.";
+      case SETTINGS_DIFFER ->
+          "Clients may feel nothing yet, but the member with the lowest limit decides when they"
+              + " do.";
+      case REVISION_WENT_BACK ->
+          facts.servesKubernetes()
+              ? "API servers that were not restarted return outdated lists, and their watches miss"
+                    + " new writes."
+              : "Clients that cache data or watch from a revision keep outdated data and miss new"
+                    + " writes.";
+      case VERSION_DEFECT -> "Clients feel nothing until the defect is triggered.";
+      case CLOCK ->
+          "Clients feel nothing unless the clock is so far off that certificates or tokens are"
+              + " rejected.";
+      // Only explain reports these.
+      case STOPPED,
+          OUT_OF_MEMORY,
+          DATA_DAMAGED,
+          DISK_ERROR,
+          MEMBER_REMOVED,
+          OTHER_CLUSTER,
+          CERTIFICATE,
+          CONFIGURATION,
+          DATA_VERSION,
+          OPEN_FILES,
+          ONE_SIDED_TLS,
+          CRASHED,
+          NAME_LOOKUP,
+          DATABASE_LOCKED,
+          CHANGE_REFUSED,
+          HIGHER_TERM,
+          SNAPSHOT_FAILED ->
+          "";
+    };
+  }
+
+  private String delay() {
+    if (clusterStalls()) {
+      return "No write has committed for %s. %s"
+          .formatted(FigureText.nanos(facts.commitStallNanos()), deadline());
+    }
+    if (RequestWait.severity(waitNanos()) != Severity.INFO) {
+      return "Requests through %s have waited for %s. %s"
+          .formatted(via(), FigureText.nanos(waitNanos()), deadline());
+    }
+    if (blocksRequests() && lostElection()) {
+      return name + " lost the leadership. " + election();
+    }
+    long write = writeNanos();
+    String where = member == null ? "" : " through " + via();
+    if (write == 0) {
+      return "Requests%s are delayed whenever this happens. %s".formatted(where, deadline());
+    }
+    boolean all =
+        member != null
+            && cluster.leads(member)
+            && cause.feltThroughAll()
+            && cause != Cause.DEFRAGMENTATION;
+    return "Writes%s take %s at the moment%s. %s"
+        .formatted(
+            where,
+            FigureText.nanos(write),
+            all ? ", and all other writes wait for this leader too" : "",
+            deadline());
+  }
+
+  /** Returns the median time of the recent test writes that succeeded; 0 if there are none. */
+  private long writeNanos() {
+    List<MemberWindow> members = member == null ? cluster.members() : List.of(member);
+    return Lookback.median(
+        members.stream()
+            .flatMap(each ->
+                Lookback.within(each.canary().puts(), cluster.nowNanos(), Thresholds.FRESH_NANOS)
+                    .stream())
+            .filter(ReadResult::ok)
+            .toList());
+  }
+
+  private String via() {
+    return hasApiServer() ? name + " and its API server" : name;
+  }
+
+  private String deadline() {
+    return facts.servesKubernetes()
+        ? "Kubernetes controllers lose their leases after waiting for " + LEASE + "."
+        : "Writes fail after waiting for " + requestTimeout() + ".";
+  }
+
+  private String leases() {
+    return facts.servesKubernetes()
+        ? "Kubernetes controllers then lose their leases within " + LEASE + "."
+        : "Clients then cannot store data or take locks.";
+  }
+
+  private String election() {
+    return "Writes sent during an election can fail after " + requestTimeout() + ".";
+  }
+
+  private String requestTimeout() {
+    MemberWindow any =
+        member != null || cluster.members().isEmpty() ? member : cluster.members().getFirst();
+    return FigureText.nanos(
+        ClientDeadlines.requestNanos(
+            any == null ? cluster.otherwise().timing() : cluster.timing(any)));
+  }
+
+  private String absentApiServer() {
+    if (member == null || !hasApiServer()) {
+      return "";
+    }
+    return facts.apiServers().onlyOn(member)
+        ? "The only API server is on its node, so Kubernetes cannot serve requests. "
+        : "The API server on its node cannot serve requests, and controllers there lose their"
+            + " leases after "
+            + LEASE
+            + ". ";
+  }
+
+  private String redundancy() {
+    int margin = facts.quorum().margin();
+    if (!facts.quorum().known()) {
+      return "Clients of " + name + " need another member.";
+    }
+    return margin < 0
+        ? "Too few members are available to commit writes. " + deadline()
+        : margin == 0
+            ? "One more member failure stops all writes."
+            : "Clients can use the other members, and the cluster survives another failure.";
+  }
+}

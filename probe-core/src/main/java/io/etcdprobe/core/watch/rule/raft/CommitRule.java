@@ -1,0 +1,42 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
+
+/**
+ * Reports a cluster that commits no writes, whatever the reason. When all disks hang, the members
+ * keep their leader and no election shows the outage.
+ */
+public final class CommitRule implements Rule {
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    long nanos = facts.commitStallNanos();
+    Severity severity = RequestWait.severity(nanos);
+    if (severity == Severity.INFO) {
+      return List.of();
+    }
+    String leader =
+        facts
+            .window()
+            .leader()
+            .map(member -> ", although " + member.name() + " is the leader")
+            .orElse("");
+    return List.of(
+        Suspicion.of(Finding.CLUSTER, Cause.WRITES_STALLED, severity)
+            .text(
+                "requests have waited for "
+                    + FigureText.nanos(nanos)
+                    + " without any commit"
+                    + leader)
+            .evidence("without_commit_seconds", nanos / 1e9, "/debug/vars")
+            .asMeasured());
+  }
+}

@@ -1,0 +1,135 @@
+package io.etcdprobe.core.watch.judge;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static io.etcdprobe.core.watch.judge.Samples.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ImpactTest {
+
+  private static Finding only(ClusterWindow cluster) {
+    List<Finding> findings = new ClusterJudge(0, () -> {}).evaluate(cluster).findings();
+    assertThat(findings).hasSize(1);
+    return findings.getFirst();
+  }
+
+  private static String impactOfStall(ClusterWindow cluster) {
+    return new ClusterJudge(0, () -> {})
+        .evaluate(cluster).findings().stream()
+            .filter(finding -> finding.cause() == Cause.WRITES_STALLED)
+            .findFirst()
+            .orElseThrow()
+            .impact();
+  }
+
+  private static ClusterWindow allHang(int seconds) {
+    return Samples.cluster(
+        Samples.leader().healthy(10).hanging(seconds),
+        Samples.follower("m2").healthy(10).hanging(seconds),
+        Samples.follower("m3").healthy(10).hanging(seconds));
+  }
+
+  @Test
+  void everyCauseHasAnImpactThatMentionsKubernetesOnlyIfItIsServed() {
+    Facts facts =
+        Facts.of(Samples.cluster(Samples.leader().healthy(10), Samples.follower("m2").healthy(10)));
+    for (Cause cause : Cause.watched()) {
+      for (String member : List.of("m1", "m2", "unwatched", Finding.CLUSTER)) {
+        Finding finding =
+            new Finding(member, cause, Severity.WARNING, Instant.EPOCH, "", List.of(), "");
+
+        assertThat(Impact.describe(finding, facts).impact())
+            .as("%s of %s", cause, member)
+            .endsWith(".")
+            .doesNotContain("Kubernetes", "API server");
+      }
+    }
+  }
+
+  @Test
+  void saysHowLongNothingHasCommitted() {
+    assertThat(impactOfStall(allHang(4)))
+        .isEqualTo("No write has committed for 4 s. Writes fail after waiting for 7 s.");
+  }
+
+  @Test
+  void namesTheLeaseDeadlineOnAKubernetesCluster() {
+    KubernetesReadings served = new KubernetesReadings(true, null, null, Map.of());
+
+    assertThat(impactOfStall(RecordBuilder.from(allHang(4)).with("kubernetes", served).build()))
+        .endsWith("Kubernetes controllers lose their leases after waiting for 10 s.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, INFO", "1000, WARNING", "3000, CRITICAL"})
+  void ratesAFollowersDefragmentationByHowLongItsClientsWait(long millis, Severity severity) {
+    Samples follower =
+        Samples.follower("m2").healthy(10).value(EtcdMetric.DEFRAG_INFLIGHT, 1).healthy(1);
+    Finding finding =
+        only(
+            Samples.cluster(
+                Samples.leader().healthy(11),
+                follower.writeWaiting(millis * MS),
+                Samples.follower("m3").healthy(11)));
+
+    assertThat(finding.cause()).isEqualTo(Cause.DEFRAGMENTATION);
+    assertThat(finding.severity()).isEqualTo(severity);
+  }
+
+  @Test
+  void anObservedElectionIsCriticalEvenIfTheTimingIsAssumed() {
+    Samples leader = Samples.leader().healthy(20).state("StateFollower", "m2").fsync(2).healthy(3);
+    Samples[] members = {
+      leader, Samples.follower("m2").healthy(23), Samples.follower("m3").healthy(23)
+    };
+
+    Finding withElection =
+        only(Samples.assuming(Samples.cluster(List.of(), List.of(21 * SECOND), members)));
+
+    assertThat(withElection.severity()).isEqualTo(Severity.CRITICAL);
+    assertThat(withElection.impact()).startsWith("m1 lost the leadership.");
+    assertThat(only(Samples.assuming(Samples.cluster(members))).severity())
+        .isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void anElectionDoesNotCountAgainstAFollower() {
+    Samples follower = Samples.follower("m2").healthy(20).fsync(2).healthy(3);
+    ClusterWindow cluster =
+        Samples.cluster(
+            List.of(),
+            List.of(21 * SECOND),
+            Samples.leader().healthy(23),
+            follower,
+            Samples.follower("m3").healthy(23));
+
+    assertThat(only(cluster).severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void remembersTheLongestCommitStallForAMinute() {
+    ClusterJudge judge = new ClusterJudge(0, () -> {});
+    judge.evaluate(allHang(4));
+
+    assertThat(
+            judge.evaluate(Samples.cluster(Samples.leader().healthy(70))).longestCommitStallNanos())
+        .isEqualTo(4 * SECOND);
+    assertThat(
+            judge.evaluate(Samples.cluster(Samples.leader().healthy(80))).longestCommitStallNanos())
+        .isZero();
+  }
+}

@@ -1,0 +1,110 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import static io.etcdprobe.core.watch.judge.Samples.MS;
+import static io.etcdprobe.core.watch.judge.Samples.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Membership;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CommitRuleTest {
+
+  private final Samples m1 = Samples.leader().healthy(10);
+  private final Samples m2 = Samples.follower("m2").healthy(10);
+  private final Samples m3 = Samples.follower("m3").healthy(10);
+
+  private static List<Severity> severities(ClusterWindow cluster) {
+    return new CommitRule().suspect(Facts.of(cluster)).stream().map(Suspicion::severity).toList();
+  }
+
+  private ClusterWindow allHang(int seconds) {
+    return Samples.cluster(m1.hanging(seconds), m2.hanging(seconds), m3.hanging(seconds));
+  }
+
+  @Test
+  void warnsAfterOneSecondAndIsCriticalAfterThree() {
+    assertThat(severities(allHang(1))).containsExactly(Severity.WARNING);
+    assertThat(severities(allHang(1))).containsExactly(Severity.WARNING);
+    assertThat(severities(allHang(1))).containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
+  void reportsTheClusterAndNotOnlyTheLeader() {
+    assertThat(Samples.judge(allHang(6)))
+        .extracting(Suspicion::cause)
+        .containsExactly(Cause.RAFT_STUCK, Cause.WRITES_STALLED);
+  }
+
+  @Test
+  void countsAWriteThatHasNotTimedOutYet() {
+    m1.hanging(2).writeWaiting(950 * MS);
+
+    assertThat(severities(Samples.cluster(m1.unwatched(1), m2.unwatched(3), m3.unwatched(3))))
+        .containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
+  void ignoresAnIdleCluster() {
+    assertThat(severities(Samples.cluster(m1.healthy(20), m2.healthy(20), m3.healthy(20))))
+        .isEmpty();
+  }
+
+  @Test
+  void ignoresOneHangingFollowerEvenIfNobodyElseWrites() {
+    assertThat(severities(Samples.cluster(m1.unwatched(4), m2.hanging(4), m3.unwatched(4))))
+        .isEmpty();
+  }
+
+  @Test
+  void ignoresTimeoutsWhileTheCommitIndexGrows() {
+    for (int second = 1; second <= 5; second++) {
+      for (Samples member : List.of(m1, m2, m3)) {
+        member.committed(10_000 + second).hanging(1);
+      }
+    }
+
+    assertThat(severities(Samples.cluster(m1, m2, m3))).isEmpty();
+  }
+
+  @Test
+  void doesNotSpeakForMembersThatItCannotReach() {
+    m1.silent(ReadError.Kind.NO_CONNECTION, 8);
+    m3.silent(ReadError.Kind.NO_CONNECTION, 8);
+
+    assertThat(severities(Samples.cluster(m1, m2.hanging(8), m3))).isEmpty();
+  }
+
+  @Test
+  void doesNotJudgeTheClusterByOneWatchedFollower() {
+    assertThat(severities(Samples.enrolled(Samples.cluster(m2.hanging(8)), Membership.of(3))))
+        .isEmpty();
+  }
+
+  @Test
+  void countsADeadMemberAndAHangingOneAsALostQuorum() {
+    m1.silent(ReadError.Kind.REFUSED, 8);
+
+    assertThat(severities(Samples.cluster(m1, m2.hanging(8), m3.unwatched(8))))
+        .containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
+  void reportsMembersThatAllWentSilent() {
+    List.of(m1, m2, m3).forEach(member -> member.silent(ReadError.Kind.TIMEOUT, 4));
+
+    assertThat(severities(Samples.cluster(m1, m2, m3))).containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
+  void ignoresAWaitDuringWhichTheProbeWasPaused() {
+    assertThat(severities(Samples.ownDelay(allHang(4), 3 * SECOND))).isEmpty();
+  }
+}
