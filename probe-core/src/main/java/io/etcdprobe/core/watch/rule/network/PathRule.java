@@ -78,7 +78,11 @@ public final class PathRule implements Rule {
         bad.stream().map(state -> cluster.displayName(state.path().peer())).sorted().toList();
     String peers =
         String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
-    boolean noQuorum = cluster.leads(member) && cluster.voters() - bad.size() < cluster.quorum();
+    // TCP replaces lost segments, so a leader with lossy paths still reaches its quorum.
+    boolean noQuorum =
+        bad.getFirst().fault() != PathState.Fault.LOSES
+            && cluster.leads(member)
+            && cluster.voters() - bad.size() < cluster.quorum();
     return List.of(
         new Faulty(
             member.name(),

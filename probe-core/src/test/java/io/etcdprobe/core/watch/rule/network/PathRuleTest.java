@@ -437,6 +437,23 @@ class PathRuleTest {
   }
 
   @Test
+  void onlyWarnsOfLossOnAllPathsOfTheLeader() {
+    Consumer<Wire> lossy =
+        wire -> {
+          wire.well();
+          wire.messages.resent++;
+        };
+    seconds(20, lossy, lossy);
+
+    assertThat(found())
+        .singleElement()
+        .satisfies(loss -> {
+          assertThat(loss.member()).isEqualTo("m1");
+          assertThat(loss.severity()).isEqualTo(Severity.WARNING);
+        });
+  }
+
+  @Test
   void findsLossAmongDuplicates() {
     seconds(
         20,
