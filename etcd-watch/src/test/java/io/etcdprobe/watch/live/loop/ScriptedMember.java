@@ -97,6 +97,8 @@ public final class ScriptedMember implements UninspectedSource {
   /** Whether nobody writes to the cluster. */
   private volatile boolean idle;
 
+  private volatile boolean stuck;
+
   /** What it shows before and while its disk hangs; null if its disk is well. */
   private volatile @Nullable RecordedPages recorded;
 
@@ -131,6 +133,19 @@ public final class ScriptedMember implements UninspectedSource {
   public void die() {
     lastIndex = index();
     down = true;
+  }
+
+  /** Stops its Raft loop, as a hanging disk does. Its process still responds. */
+  void stick() {
+    rest();
+    stuck = true;
+  }
+
+  private ReadResult<Long> timesOut() {
+    long start = clock.nanoTime();
+    answered(1L, TIMEOUT);
+    return ReadResult.failed(
+        start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2 s"));
   }
 
   /** Nobody writes to it any more. */
@@ -311,7 +326,7 @@ public final class ScriptedMember implements UninspectedSource {
 
   @Override
   public ReadResult<Long> emptyWrite(String key) {
-    return answered(1L);
+    return stuck ? timesOut() : answered(1L);
   }
 
   @Override
@@ -321,11 +336,8 @@ public final class ScriptedMember implements UninspectedSource {
 
   @Override
   public ReadResult<Long> linearizableRead(String key) {
-    if (recorded != null && hangsForSeconds() >= 0) {
-      long start = clock.nanoTime();
-      answered(1L, TIMEOUT);
-      return ReadResult.failed(
-          start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2 s"));
+    if (stuck || (recorded != null && hangsForSeconds() >= 0)) {
+      return timesOut();
     }
     return answered(revision, cutOff ? TIMEOUT : Math.max(takes, stalledUntil - clock.nanoTime()));
   }

@@ -85,10 +85,14 @@ public record Facts(
    * Returns whether a member was paused or waited for a CPU during a step of its metrics. Its
    * fdatasync times then include that wait.
    *
-   * @param seconds the fdatasync time in question; 0 if any wait counts
+   * @param seconds the fdatasync time in question; 0 if any wait counts. A wait that is negligible
+   *     beside it does not
    */
   public boolean waitedForCpu(MemberWindow member, Lookback.Step step, double seconds) {
-    return of(member).pauses().stream().anyMatch(pause -> pause.overlaps(step))
+    return of(member).pauses().stream()
+            .anyMatch(pause ->
+                pause.overlaps(step)
+                    && pause.atMostNanos() >= seconds * 1e9 / Thresholds.NEGLIGIBLE_FACTOR)
         || of(member).lateness().during(step, seconds);
   }
 

@@ -83,8 +83,7 @@ class CertificateRuleTest {
     Evaluation evaluation = judge.evaluate(window);
     WatchReadings readings = new WatchReadings(window, List.of(), List.of(), 0, 0, 0);
 
-    WatchReport report =
-        ClusterReport.of(readings, evaluation.facts(), evaluation.findings(), null);
+    WatchReport report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
 
     assertThat(report.answering()).isZero();
     assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
