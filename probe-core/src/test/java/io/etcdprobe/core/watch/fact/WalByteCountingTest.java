@@ -38,7 +38,10 @@ class WalByteCountingTest {
   @ParameterizedTest
   @CsvSource({"3.5.30, WARNING", "3.6.13, INFO"})
   void shouldGrantADiskTheTimeThatItsBytesTake(String version, Severity severity) {
-    assertThat(judge(cluster(large(leader().version(version)), follower("m2").healthy(20))))
+    assertThat(
+            judge(
+                cluster(
+                    large(leader().version(version)), follower("m2").version(version).healthy(20))))
         .extracting(Suspicion::severity)
         .containsExactly(severity);
   }

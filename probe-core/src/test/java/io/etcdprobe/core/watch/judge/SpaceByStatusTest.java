@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.member.EtcdMetric;
 import org.junit.jupiter.api.Test;
 
 /** Without metrics, the status tells the quota from 3.6 on. */
@@ -19,7 +20,7 @@ class SpaceByStatusTest {
             judge(
                 cluster(
                     leader().healthy(20).unmeasured(90_000_000, 100_000_000L),
-                    follower("m2").healthy(20))))
+                    follower("m2").value(EtcdMetric.QUOTA, 1e8).healthy(20))))
         .singleElement()
         .satisfies(one -> {
           assertThat(one.cause()).isEqualTo(Cause.QUOTA);
