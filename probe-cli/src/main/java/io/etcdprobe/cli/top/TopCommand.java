@@ -46,7 +46,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "top",
     description = {
-      "Shows which keys of an etcd cluster are written most, and how its databases grow.",
+      "Shows which keys of an etcd cluster are written most, which requests its members"
+          + " serve, and how its databases grow.",
       "",
       "Watches the keys of one member, a follower if there is one, and needs the right to read"
           + " them. Values are not kept. Ends early if the member sends more than 4 MB a second.",

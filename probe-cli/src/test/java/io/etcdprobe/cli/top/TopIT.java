@@ -87,6 +87,8 @@ class TopIT {
     assertThat(report.at("/keys/groups/0/bytes_share").asDouble()).isBetween(0.98, 1.0);
     assertThat(report.at("/databases/0/endpoint").asText()).isEqualTo(etcd.url());
     assertThat(report.at("/databases/0/in_use_bytes").asLong()).isPositive();
+    assertThat(report.at("/members/0/load/requests_per_second/Put").asDouble()).isPositive();
+    assertThat(report.at("/members/0/load/sent_bytes_per_second").asDouble()).isPositive();
   }
 
   @Test

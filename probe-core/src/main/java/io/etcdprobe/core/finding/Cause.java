@@ -112,6 +112,24 @@ public enum Cause implements Keyed {
           + " the whole database"),
   /** More is asked of it than it can do. */
   OVERLOAD("overload", "check for clients that write or list too much, and for large values"),
+  /** It uses much CPU time itself, and even reads that need no other member are slow. */
+  CLIENT_LOAD(
+      "busy with client requests",
+      Felt.THROUGH_ALL,
+      "see which requests % serves with etcd-probe top, and reduce them; or give etcd more CPU (a"
+          + " higher limit, or fewer other processes)"),
+  /** Some of its watchers stay behind, so their clients work with old data. */
+  SLOW_WATCHERS(
+      "watchers fall behind",
+      "list the clients with ss -tn on %, and restart the one that hangs or is short of CPU"),
+  /** So many committed entries wait to be applied that it refuses writes, or soon will. */
+  APPLY_BACKLOG(
+      "entries wait to be applied",
+      "check the database disk and the CPU of %, and find what writes with etcd-probe top"),
+  /** It is near or at its limit of open files and connections. */
+  OPEN_FILES(
+      "too many open files",
+      "find who holds the connections with ss -tnp on %, or raise LimitNOFILE and restart etcd"),
   /** It rewrites its database and answers no reads meanwhile. */
   DEFRAGMENTATION(
       "defragmentation",
@@ -214,11 +232,6 @@ public enum Cause implements Keyed {
       "data of another version of etcd",
       "start the version that wrote the data of %, and upgrade by one minor version at a time. etcd"
           + " 3.6 refuses content of the v2 API: etcdutl check v2store shows whether there is any"),
-  /** Its process has as many files and connections open as its limit allows. */
-  OPEN_FILES(
-      "too many open files",
-      "raise the limit of open files for etcd on % (LimitNOFILE of systemd), and look who holds so"
-          + " many connections (ss -tnp)"),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
       "TLS on one side only",

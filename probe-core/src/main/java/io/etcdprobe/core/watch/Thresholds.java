@@ -107,6 +107,15 @@ public final class Thresholds {
   /** At most this share is added to a pause for the time before a request saw it. */
   public static final double UNSEEN_PAUSE_SHARE = 0.25;
 
+  /** etcd is busy if it uses this many CPUs. That is below the usual container limits. */
+  public static final double BUSY_CPUS = 0.2;
+
+  /**
+   * etcd is also busy if it sends this many bytes per second to clients, however little CPU it
+   * gets.
+   */
+  public static final double BUSY_SENT_BYTES = 10_000_000;
+
   /** The share of CPU time that a hypervisor may take. */
   public static final double STEAL_RATIO = 0.10;
 

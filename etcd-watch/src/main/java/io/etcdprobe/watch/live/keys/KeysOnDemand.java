@@ -15,9 +15,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the keys of a cluster for two seconds when something is suspected that they may explain,
- * and at most every five minutes. So the keys are known when the suspicion becomes a finding. Call
- * it from one thread.
+ * Samples the written keys for two seconds when they may explain a suspicion, so that they are
+ * known when it becomes a finding. It repeats that every five minutes, and sooner if a database
+ * starts to grow or grows much faster.
+ *
+ * <p>A finding names keys only from a sample that was taken while it lasted. A finding about space
+ * needs a sample that accounts for a measured growth. Call this class from one thread.
  */
 public final class KeysOnDemand implements AutoCloseable {
 
@@ -26,9 +29,11 @@ public final class KeysOnDemand implements AutoCloseable {
 
   static final long APART_NANOS = 300_000_000_000L;
 
+  /** The shortest time between two samples. */
+  static final long LEAST_APART_NANOS = APART_NANOS / 10;
+
   /**
-   * How long keys explain findings. Once the quota is reached nothing is written any more, so those
-   * before that moment count.
+   * How long a sample is used. Nothing is written at the quota, so the last one before it counts.
    */
   static final long VALID_NANOS = 2 * APART_NANOS;
 
@@ -55,6 +60,15 @@ public final class KeysOnDemand implements AutoCloseable {
   private final boolean awaited;
   private @Nullable Thread thread;
   private long begunAt;
+  private @Nullable URI endpoint;
+  private List<Finding> shown = List.of();
+
+  // The reported growth in bytes per second, now and when the latest sample began.
+  private double growth;
+  private double sampledGrowth;
+
+  /** The sample that accounted for the last measured growth; null if none did. */
+  private @Nullable ReadResult<KeyActivity> ofGrowth;
 
   // Written by the thread.
   private volatile @Nullable ReadResult<KeyActivity> latest;
@@ -79,11 +93,20 @@ public final class KeysOnDemand implements AutoCloseable {
    * @param endpoint of the member to ask
    */
   public void look(Set<Cause> suspected, URI endpoint) {
+    this.endpoint = endpoint;
+    if (KeyEvidence.explains(suspected)) {
+      sampleAfter(APART_NANOS);
+    }
+  }
+
+  private void sampleAfter(long apartNanos) {
     long now = clock.nanoTime();
-    if (KeyEvidence.explains(suspected) && (thread == null || now - begunAt >= APART_NANOS)) {
+    URI member = endpoint;
+    if (member != null && !running && (thread == null || now - begunAt >= apartNanos)) {
       begunAt = now;
+      sampledGrowth = growth;
       running = true;
-      thread = clock.start(Thread.ofVirtual().name("keys"), () -> watch(endpoint));
+      thread = clock.start(Thread.ofVirtual().name("keys"), () -> watch(member));
     }
   }
 
@@ -92,12 +115,7 @@ public final class KeysOnDemand implements AutoCloseable {
       ReadResult<KeyActivity> result = source.watch(endpoint, WATCHED_NANOS);
       ReadError error = result.error();
       refused = error != null && error.refusal();
-      ReadResult<KeyActivity> before = latest;
-      KeyActivity activity = result.answer();
-      if (activity != null
-          && (before == null
-              || !activity.groups().isEmpty()
-              || result.endNanos() - before.endNanos() > VALID_NANOS)) {
+      if (result.ok()) {
         latest = result;
       }
     } catch (InterruptedException closed) {
@@ -113,24 +131,69 @@ public final class KeysOnDemand implements AutoCloseable {
    * @param wall the present time, as in {@link Finding#since}
    */
   public List<Finding> addTo(List<Finding> findings, Instant wall) {
-    long now = clock.nanoTime();
-    if (awaited && running && now - begunAt < AWAITED_NANOS) {
-      Instant begun = wall.minusNanos(AWAITED_NANOS);
-      return findings.stream().filter(finding -> !waits(finding, begun)).toList();
-    }
-    ReadResult<KeyActivity> known = latest;
-    KeyActivity activity = known == null ? null : known.answer();
-    if (known != null && activity != null && now - known.endNanos() <= VALID_NANOS) {
-      return findings.stream().map(finding -> KeyEvidence.add(finding, activity)).toList();
-    }
-    return refused ? findings.stream().map(KeyEvidence::addRefusal).toList() : findings;
+    matchGrowth(findings, wall);
+    boolean waiting = awaited && running && clock.nanoTime() - begunAt < AWAITED_NANOS;
+    shown =
+        findings.stream()
+            .filter(finding -> !(waiting && canWait(finding, wall)))
+            .map(finding -> withKeys(finding, wall))
+            .toList();
+    return shown;
   }
 
-  /** Whether a finding has only begun with the watch and can wait for its end. */
-  private static boolean waits(Finding finding, Instant begun) {
+  /** Checks the latest sample against the reported growth, and replaces it if it is out of date. */
+  private void matchGrowth(List<Finding> findings, Instant wall) {
+    List<Finding> growing =
+        findings.stream().filter(finding -> KeyEvidence.growth(finding) > 0).toList();
+    growth = growing.stream().mapToDouble(KeyEvidence::growth).max().orElse(0);
+    ReadResult<KeyActivity> sample = latest;
+    KeyActivity keys = validKeys(sample);
+    if (growing.isEmpty() || sample == null || keys == null) {
+      return;
+    }
+    boolean current = growing.stream().anyMatch(finding -> during(finding, sample, wall));
+    if (current && KeyEvidence.accountsFor(keys, growth)) {
+      ofGrowth = sample;
+      return;
+    }
+    ofGrowth = null;
+    if (!current || growth > 2 * sampledGrowth) {
+      sampleAfter(LEAST_APART_NANOS);
+    }
+  }
+
+  private Finding withKeys(Finding finding, Instant wall) {
+    ReadResult<KeyActivity> sample = latest;
+    if (finding.cause() != Cause.OVERLOAD) {
+      sample = ofGrowth;
+    } else if (sample != null && !during(finding, sample, wall)) {
+      sample = null;
+    }
+    KeyActivity keys = validKeys(sample);
+    if (keys != null) {
+      return KeyEvidence.add(finding, keys);
+    }
+    return refused ? KeyEvidence.addRefusal(finding) : finding;
+  }
+
+  private @Nullable KeyActivity validKeys(@Nullable ReadResult<KeyActivity> sample) {
+    return sample == null || clock.nanoTime() - sample.endNanos() > VALID_NANOS
+        ? null
+        : sample.answer();
+  }
+
+  private boolean during(Finding finding, ReadResult<KeyActivity> sample, Instant wall) {
+    return !wall.minusNanos(clock.nanoTime() - sample.endNanos()).isBefore(finding.since());
+  }
+
+  /** Returns whether a finding is new and can wait for the end of the sample. */
+  private boolean canWait(Finding finding, Instant wall) {
     return finding.severity() != Severity.CRITICAL
-        && finding.since().isAfter(begun)
-        && KeyEvidence.explains(Set.of(finding.cause()));
+        && finding.since().isAfter(wall.minusNanos(AWAITED_NANOS))
+        && KeyEvidence.explains(Set.of(finding.cause()))
+        && shown.stream()
+            .noneMatch(
+                old -> old.cause() == finding.cause() && old.member().equals(finding.member()));
   }
 
   @Override

@@ -2,9 +2,11 @@ package io.etcdprobe.watch.live.load;
 
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
@@ -71,11 +73,15 @@ public final class TopReader {
       ReadResult<KeyActivity> counted = keys.run(request, nanos);
       stopped.countDown();
       List<DatabaseGrowth> databases = new ArrayList<>();
+      List<MemberLoad> loads = new ArrayList<>();
       RaftTraffic raft = null;
       for (Member member : members) {
         DatabaseGrowth database = member.end();
         if (database != null) {
           databases.add(database);
+        }
+        if (member.load != null) {
+          loads.add(new MemberLoad(member.endpoint.toString(), member.load));
         }
         if (member.raft != null && (raft == null || member.endpoint.equals(endpoint))) {
           raft = member.raft;
@@ -88,7 +94,8 @@ public final class TopReader {
           : ReadResult.answered(
               counted.startNanos(),
               counted.endNanos(),
-              new TopReport(tool, Instant.now(), endpoint.toString(), activity, databases, raft));
+              new TopReport(
+                  tool, Instant.now(), endpoint.toString(), activity, databases, raft, loads));
     } finally {
       members.forEach(member -> member.source.close());
     }
@@ -119,6 +126,7 @@ public final class TopReader {
     private @Nullable MetricsReading first;
     private long firstNanos;
     private @Nullable RaftTraffic raft;
+    private @Nullable ClientLoad load;
     private @Nullable Thread thread;
 
     Member(URI endpoint, MemberSource source) {
@@ -141,7 +149,7 @@ public final class TopReader {
             sizes.add(size);
             last = reading.answer();
           }
-          countEntries(reading);
+          measureRates(reading);
         } while (!ends
             && (stopped.await(READ_EVERY_NANOS, TimeUnit.NANOSECONDS) || stopped.getCount() > 0));
       } catch (InterruptedException ended) {
@@ -149,7 +157,7 @@ public final class TopReader {
       }
     }
 
-    private void countEntries(ReadResult<MetricsReading> reading) {
+    private void measureRates(ReadResult<MetricsReading> reading) {
       MetricsReading metrics = reading.answer();
       if (metrics == null) {
         return;
@@ -159,6 +167,7 @@ public final class TopReader {
         firstNanos = reading.endNanos();
       } else {
         raft = RaftTraffic.between(first, metrics, reading.endNanos() - firstNanos);
+        load = ClientLoad.between(first, metrics, reading.endNanos() - firstNanos);
       }
     }
 

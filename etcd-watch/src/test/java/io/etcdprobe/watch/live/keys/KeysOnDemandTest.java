@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.watch.live.timer.ScriptedClock;
@@ -28,6 +29,7 @@ class KeysOnDemandTest {
   private final ScriptedClock clock = new ScriptedClock();
   private final List<URI> asked = new ArrayList<>();
   private String written = "/registry/configmaps/kube-system/auth";
+  private int valueBytes = 300_000;
   private boolean refuses;
   private boolean hangs;
 
@@ -42,7 +44,7 @@ class KeysOnDemandTest {
     clock.sleep(hangs ? 1000 * SECOND : nanos);
     KeyCounter counter = new KeyCounter();
     for (int i = 0; i < 10 && !written.isEmpty(); i++) {
-      counter.put(written.getBytes(StandardCharsets.UTF_8), 300_000);
+      counter.put(written.getBytes(StandardCharsets.UTF_8), valueBytes);
     }
     return ReadResult.answered(start, clock.nanoTime(), counter.over(nanos));
   }
@@ -58,7 +60,13 @@ class KeysOnDemandTest {
         "advice");
   }
 
-  private static final Finding QUOTA = finding(Cause.QUOTA, "it grows", "db_bytes");
+  private static Finding growing(Instant since, double bytesPerSecond) {
+    Evidence growth = new Evidence(QuotaForecast.GROWTH_KEY, bytesPerSecond, "metric");
+    return new Finding(
+        "m1", Cause.QUOTA, Severity.WARNING, since, "it grows", List.of(growth), "advice");
+  }
+
+  private static final Finding QUOTA = growing(Instant.EPOCH, 1.6e6);
   private static final Finding NO_SPACE = finding(Cause.ALARM, "the alarm NOSPACE is raised", "a");
 
   private Instant now() {
@@ -82,19 +90,21 @@ class KeysOnDemandTest {
     assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().evidence())
         .extracting(Evidence::key)
         .containsExactly(
-            "db_bytes", "most_written_puts_per_second", "most_written_bytes_per_second");
+            "growth_bytes_per_second",
+            "most_written_puts_per_second",
+            "most_written_bytes_per_second");
   }
 
   @Test
   void shouldLetANewFindingWaitForTheKeysUnlessItIsCritical() {
-    Finding fresh =
-        new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), "");
+    Finding fresh = growing(now(), 1.6e6);
     Finding critical =
         new Finding("m2", Cause.QUOTA, Severity.CRITICAL, now(), "full", List.of(), "");
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(SECOND);
 
-    assertThat(texts(fresh, critical, QUOTA)).containsExactly("full", "it grows");
+    assertThat(texts(fresh, critical)).containsExactly("full");
+    assertThat(texts(finding(Cause.ALARM, "old", "alarms"))).containsExactly("old");
 
     clock.run(2 * SECOND);
     assertThat(texts(fresh).getFirst()).startsWith("it grows; most written: ");
@@ -120,7 +130,7 @@ class KeysOnDemandTest {
 
     Finding[] others = {
       finding(Cause.ALARM, "the alarm CORRUPT is raised", "alarms"),
-      finding(Cause.OVERLOAD, "95 % of its file descriptors are used", "descriptors_used_ratio"),
+      finding(Cause.OPEN_FILES, "95 % of its file descriptors are used", "descriptors_used_ratio"),
       finding(Cause.DISK_SLOW, "slow", "seconds")
     };
     assertThat(keys.addTo(List.of(others), now())).containsExactly(others);
@@ -145,6 +155,7 @@ class KeysOnDemandTest {
   void shouldRememberWhatWasWrittenBeforeTheQuotaWasReached() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(TimeUnit.MINUTES.toNanos(6));
+    assertThat(texts(QUOTA).getFirst()).contains("most written: configmaps/");
     written = "";
     keys.look(Set.of(Cause.ALARM), MEMBER);
     clock.run(3 * SECOND);
@@ -153,6 +164,49 @@ class KeysOnDemandTest {
 
     clock.run(TimeUnit.MINUTES.toNanos(6));
     assertThat(texts(NO_SPACE)).containsExactly("the alarm NOSPACE is raised");
+  }
+
+  @Test
+  void namesNoKeysThatWriteFarLessThanTheGrowth() {
+    valueBytes = 2600; // 13 kB/s
+    Finding growing = growing(now(), 454_000);
+    for (int second = 0; second < 200; second++) {
+      keys.look(Set.of(Cause.QUOTA), MEMBER);
+      clock.run(SECOND);
+      assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("most written"));
+    }
+    assertThat(asked).as("one more sample after the growth was measured").hasSize(2);
+  }
+
+  @Test
+  void namesNoKeysWithoutAMeasuredGrowth() {
+    keys.look(Set.of(Cause.QUOTA), MEMBER);
+    clock.run(3 * SECOND);
+
+    assertThat(texts(finding(Cause.QUOTA, "85% full", "db_bytes"))).containsExactly("85% full");
+  }
+
+  @Test
+  void replacesASampleFromBeforeTheGrowth() {
+    keys.look(Set.of(Cause.OVERLOAD), MEMBER);
+    clock.run(100 * SECOND);
+    written = "/registry/configmaps/shop/flood";
+    Finding growing = growing(now(), 1.6e6);
+
+    assertThat(texts(growing)).as("waits for the new sample").isEmpty();
+    clock.run(3 * SECOND);
+    assertThat(texts(growing).getFirst()).contains("most written: configmaps/shop/flood");
+  }
+
+  @Test
+  void namesNoKeysFromBeforeAnOverload() {
+    Finding first = new Finding("m1", Cause.OVERLOAD, Severity.WARNING, now(), "a", List.of(), "");
+    keys.look(Set.of(Cause.OVERLOAD), MEMBER);
+    clock.run(100 * SECOND);
+    Finding later = new Finding("m2", Cause.OVERLOAD, Severity.WARNING, now(), "b", List.of(), "");
+
+    assertThat(texts(first).getFirst()).contains("most written");
+    assertThat(texts(later)).containsExactly("b");
   }
 
   @Test

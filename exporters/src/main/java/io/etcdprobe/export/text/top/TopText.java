@@ -3,19 +3,27 @@ package io.etcdprobe.export.text.top;
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.export.text.Quantity;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleFunction;
 
 /**
- * What a cluster writes, for people: a line for each group of keys, and one for each database.
- * Names stand at the end and are never cut, so that they can be copied.
+ * Prints the written keys, the requests of each member, and the growth of each database. Names
+ * stand at the end and are never cut, so that they can be copied.
  */
 public final class TopText {
+
+  /** Methods shown per member. The JSON has all of them. */
+  private static final int METHODS = 3;
 
   private TopText() {}
 
@@ -44,6 +52,7 @@ public final class TopText {
               Quantity.percent(group.bytesShare()),
               OneLine.of(group.name())));
     }
+    printLoad(report.members(), out);
     if (!report.databases().isEmpty()) {
       out.println();
       out.println(row("in use", "quota", "growth", "full in", "database"));
@@ -59,6 +68,35 @@ public final class TopText {
               left == null ? "-" : LatencyText.of(left),
               database.endpoint()));
     }
+  }
+
+  private static void printLoad(List<MemberLoad> members, PrintStream out) {
+    if (!members.isEmpty()) {
+      out.println();
+      out.println(row("CPUs", "sent", "received", "watchers", "member and its requests"));
+    }
+    for (MemberLoad member : members) {
+      ClientLoad load = member.load();
+      out.println(
+          row(
+              known(load.cpus(), cpus -> String.format(Locale.ROOT, "%.2f", cpus)),
+              known(load.sentBytesPerSecond(), TopText::rate),
+              known(load.receivedBytesPerSecond(), TopText::rate),
+              known(load.watchers(), watchers -> Long.toString(Math.round(watchers))),
+              member.endpoint()));
+      List<String> details = new ArrayList<>(load.busiestMethods(METHODS));
+      if (load.watchEventsPerSecond() > 0) {
+        details.add(LatencyText.significant(load.watchEventsPerSecond()) + " watch events/s");
+      }
+      if (load.slowWatchers() > 0) {
+        details.add("watchers that are behind: " + Math.round(load.slowWatchers()));
+      }
+      details.forEach(detail -> out.println(row("", "", "", "", "  " + detail)));
+    }
+  }
+
+  private static String known(double value, DoubleFunction<String> text) {
+    return Double.isNaN(value) ? "-" : text.apply(value);
   }
 
   /** Prints what the rates leave out. */

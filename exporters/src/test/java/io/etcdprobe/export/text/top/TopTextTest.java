@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.attribution.keys.KeyGroup;
+import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.watch.member.ClientLoad;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TopTextTest {
@@ -49,7 +52,20 @@ class TopTextTest {
                   1_540_000,
                   867_000_000_000L),
               new DatabaseGrowth("http://10.0.0.2:2379", 900_000_000, 1000, null, -5e6, null)),
-          new RaftTraffic(44, 0));
+          new RaftTraffic(44, 0),
+          List.of(
+              new MemberLoad(
+                  "http://10.0.0.1:2379",
+                  new ClientLoad(
+                      0.25,
+                      Map.of("Range", 2.1, "Txn", 41.0, "Status", 0.1, "Authenticate", 0.5),
+                      63e6,
+                      1.6e6,
+                      82,
+                      120,
+                      20)),
+              new MemberLoad(
+                  "http://10.0.0.2:2379", new ClientLoad(Double.NaN, Map.of(), 0, 0, 0, 0, 0))));
 
   @Test
   void shouldShowWhoWritesAndHowTheDatabasesGrow() {
@@ -67,6 +83,15 @@ class TopTextTest {
                 36.1          0       440 B    1.02 %  leases/kube-node-lease/*
                    0        2.5           -       0 %  events/?[31m/*
 
+                CPUs       sent    received  watchers  member and its requests
+                0.25    63 MB/s    1.6 MB/s       120  http://10.0.0.1:2379
+                                                         0.5 Authenticate/s
+                                                         41 Txn/s
+                                                         2.1 Range/s
+                                                         82 watch events/s
+                                                         watchers that are behind: 20
+                   -      0 B/s       0 B/s         0  http://10.0.0.2:2379
+
               in use      quota      growth   full in  database
               812 MB     2.1 GB    1.5 MB/s  14.4 min  http://10.0.0.1:2379
               1000 B       none     -5 MB/s         -  http://10.0.0.2:2379
@@ -75,7 +100,8 @@ class TopTextTest {
 
   private static String text(KeyActivity keys, RaftTraffic raft) {
     TopReport report =
-        new TopReport(FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft);
+        new TopReport(
+            FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft, List.of());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8);

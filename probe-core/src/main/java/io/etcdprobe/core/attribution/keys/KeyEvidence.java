@@ -3,6 +3,7 @@ package io.etcdprobe.core.attribution.keys;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,15 @@ public final class KeyEvidence {
 
   private static final String SOURCE = "Watch";
 
+  /** The bytes that etcd allows for each stored revision (server/storage/quota.go, kvOverhead). */
+  private static final int PUT_OVERHEAD = 256;
+
+  /**
+   * Keys account for a growth if they cause most of it. They may take twice their size, because a
+   * value can leave half of its page empty.
+   */
+  private static final double LEAST_SHARE = 0.5 / 2;
+
   private KeyEvidence() {}
 
   /** Whether the written keys may explain any finding with one of these causes. */
@@ -25,15 +35,31 @@ public final class KeyEvidence {
     return causes.stream().anyMatch(EXPLAINED::contains);
   }
 
-  /** Whether they may explain this finding: neither a damaged database nor too many connections. */
+  /** Returns whether they may explain this finding. They never explain a corrupt database. */
   private static boolean explains(Finding finding) {
-    return switch (finding.cause()) {
-      case QUOTA -> true;
-      case ALARM -> finding.text().contains("NOSPACE");
-      case OVERLOAD ->
-          finding.evidence().stream().noneMatch(figure -> figure.key().startsWith("descriptors"));
-      default -> false;
-    };
+    return EXPLAINED.contains(finding.cause())
+        && (finding.cause() != Cause.ALARM || finding.text().contains("NOSPACE"));
+  }
+
+  /** Returns the database growth that a finding reports, in bytes per second; 0 if it has none. */
+  public static double growth(Finding finding) {
+    return finding.evidence().stream()
+        .filter(evidence -> evidence.key().equals(QuotaForecast.GROWTH_KEY))
+        .mapToDouble(Evidence::value)
+        .findFirst()
+        .orElse(0);
+  }
+
+  /**
+   * Returns whether the largest group of keys writes enough to cause a growth.
+   *
+   * @param growth in bytes per second
+   */
+  public static boolean accountsFor(KeyActivity keys, double growth) {
+    return keys.largest(true)
+        .map(group -> group.bytesPerSecond() + PUT_OVERHEAD * group.putsPerSecond())
+        .filter(written -> written >= LEAST_SHARE * growth)
+        .isPresent();
   }
 
   /** The finding with the most written keys, if they may explain it and any stand out. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys a cluster writes, and how its databases grow.
+ * Which keys a cluster writes, which requests it serves, and how its databases grow.
  *
  * @param tool what counted
  * @param time when it ended, UTC
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys what was written
  * @param databases those of the given members whose metrics could be read
  * @param raft what the cluster committed meanwhile; null if no member's metrics show it
+ * @param members the client load of the given members whose metrics could be read
  */
 public record TopReport(
     Tool tool,
@@ -21,10 +22,12 @@ public record TopReport(
     String endpoint,
     KeyActivity keys,
     List<DatabaseGrowth> databases,
-    @Nullable RaftTraffic raft) {
+    @Nullable RaftTraffic raft,
+    List<MemberLoad> members) {
 
-  /** Takes a copy of the list. */
+  /** Copies the lists. */
   public TopReport {
     databases = List.copyOf(databases);
+    members = List.copyOf(members);
   }
 }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param defragmentations the defragmentations in its readings, oldest first
  * @param pauses the pauses of its process in its readings, oldest first
  * @param lateness how late it responds to requests that need no disk
+ * @param ownLoad the work that keeps its etcd process busy; null if it is not busy
  * @param unsafe whether it never waits for its disk, as with {@code --unsafe-no-fsync}
  * @param longestFsyncSeconds its longest recent WAL fdatasync
  * @param blockedOnDisk whether the sidecar's own write shows that it waits for its disk
@@ -46,6 +47,7 @@ public record MemberFacts(
     List<Defragmentation> defragmentations,
     List<Pause> pauses,
     Lateness lateness,
+    @Nullable OwnLoad ownLoad,
     boolean unsafe,
     double longestFsyncSeconds,
     boolean blockedOnDisk,
@@ -77,6 +79,7 @@ public record MemberFacts(
         Defragmentation.of(member),
         pauses,
         new Lateness(member, cluster),
+        OwnLoad.of(member, cluster),
         WalSyncs.disabledByFlag(member) || WalSyncs.neverSyncs(member, cluster),
         WalSyncs.longestSeconds(member, cluster),
         WalSyncs.blockedOnDisk(member, cluster, pauses),

@@ -35,6 +35,9 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   /** A forecast counts within this time, as in the etcd mixin (etcdExcessiveDatabaseGrowth). */
   public static final double HORIZON_SECONDS = 4 * 3600;
 
+  /** The key of {@link #bytesPerSecond} in the evidence of a finding. */
+  public static final String GROWTH_KEY = "growth_bytes_per_second";
+
   /** How long sizes are kept: three compactions with what each has left. */
   public static final long KEPT_NANOS = 21 * MINUTE;
 

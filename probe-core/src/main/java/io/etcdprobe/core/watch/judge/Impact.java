@@ -119,6 +119,7 @@ final class Impact {
           RAFT_STUCK,
           FOLLOWER_LAGGING,
           OVERLOAD,
+          CLIENT_LOAD,
           DEFRAGMENTATION,
           MAINTENANCE ->
           delay();
@@ -134,6 +135,14 @@ final class Impact {
           "etcd on "
               + name
               + " exits when it cannot write, and then its clients need another member.";
+      case SLOW_WATCHERS ->
+          "The clients of these watches work with outdated data, and get no error.";
+      case APPLY_BACKLOG ->
+          "Reads and writes through "
+              + via()
+              + " wait for these entries, and at the limit writes fail at once.";
+      case OPEN_FILES ->
+          "Open connections keep working, but at the limit new clients of " + name + " hang.";
       case QUOTA -> "At the quota, etcd rejects all writes except deletes. " + leases();
       case ALARM -> "etcd rejects writes until the alarm is disarmed. " + leases();
       case NOT_COMPACTED ->
@@ -152,9 +161,9 @@ final class Impact {
       case REVISION_WENT_BACK ->
           facts.servesKubernetes()
               ? "API servers that were not restarted return outdated lists, and their watches miss"
-                    + " new writes."
+                  + " new writes."
               : "Clients that cache data or watch from a revision keep outdated data and miss new"
-                    + " writes.";
+                  + " writes.";
       case VERSION_DEFECT -> "Clients feel nothing until the defect is triggered.";
       case CLOCK ->
           "Clients feel nothing unless the clock is so far off that certificates or tokens are"
@@ -169,7 +178,6 @@ final class Impact {
           CERTIFICATE,
           CONFIGURATION,
           DATA_VERSION,
-          OPEN_FILES,
           ONE_SIDED_TLS,
           CRASHED,
           NAME_LOOKUP,

@@ -37,6 +37,9 @@ final class Impairments {
           Cause.NETWORK_MTU,
           Cause.SLOW_REQUESTS,
           Cause.RAFT_STUCK,
+          Cause.CLIENT_LOAD,
+          Cause.APPLY_BACKLOG,
+          Cause.OPEN_FILES,
           Cause.OVERLOAD);
 
   private static final long FSYNC_WINDOW_NANOS = 30 * Lookback.SECOND;

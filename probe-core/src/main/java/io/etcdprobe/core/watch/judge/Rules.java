@@ -17,12 +17,16 @@ import io.etcdprobe.core.watch.rule.network.NetworkRule;
 import io.etcdprobe.core.watch.rule.network.PathRule;
 import io.etcdprobe.core.watch.rule.network.PeerLinkRule;
 import io.etcdprobe.core.watch.rule.network.RoundTripRule;
+import io.etcdprobe.core.watch.rule.process.ClientLoadRule;
 import io.etcdprobe.core.watch.rule.process.ClockRule;
 import io.etcdprobe.core.watch.rule.process.CpuRule;
 import io.etcdprobe.core.watch.rule.process.HostRule;
 import io.etcdprobe.core.watch.rule.process.LoadRule;
+import io.etcdprobe.core.watch.rule.process.OpenFilesRule;
 import io.etcdprobe.core.watch.rule.process.PauseRule;
+import io.etcdprobe.core.watch.rule.process.SlowWatcherRule;
 import io.etcdprobe.core.watch.rule.process.VersionRule;
+import io.etcdprobe.core.watch.rule.raft.ApplyBacklogRule;
 import io.etcdprobe.core.watch.rule.raft.AvailabilityRule;
 import io.etcdprobe.core.watch.rule.raft.CommitRule;
 import io.etcdprobe.core.watch.rule.raft.MembershipRule;
@@ -62,6 +66,10 @@ public final class Rules {
           new DivergenceRule(),
           new RevisionRule(),
           new LoadRule(),
+          new ClientLoadRule(),
+          new SlowWatcherRule(),
+          new ApplyBacklogRule(),
+          new OpenFilesRule(),
           new ClockRule(),
           new CertificateRule(),
           new SettingsRule(),

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.judge;
 
+import static io.etcdprobe.core.finding.Cause.APPLY_BACKLOG;
+import static io.etcdprobe.core.finding.Cause.CLIENT_LOAD;
 import static io.etcdprobe.core.finding.Cause.CPU_STARVED;
 import static io.etcdprobe.core.finding.Cause.DEFRAGMENTATION;
 import static io.etcdprobe.core.finding.Cause.DISK_SLOW;
@@ -99,6 +101,18 @@ public final class SuppressionTable {
           row(Set.of(DISK_SLOW), Set.of(DISK_STALL))
               .when(CAUSE_IS_AS_SEVERE)
               .because("the stalls are the slowest fdatasyncs of a slow disk"),
+          row(with(DISK, CPU_STARVED), Set.of(CLIENT_LOAD))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("a member that waits for its disk or a CPU is slow under any load"),
+          row(Set.of(CLIENT_LOAD), with(ANY_SLOW, OVERLOAD))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests wait behind those that keep the member busy"),
+          row(Set.of(FOLLOWER_LAGGING, APPLY_BACKLOG), Set.of(OVERLOAD))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests through a member wait until it has applied the latest entries"),
           row(ANY_SLOW, BACKLOG)
               .when(CAUSE_IS_WARNING)
               .lingering()
@@ -118,7 +132,7 @@ public final class SuppressionTable {
               .because("a starting member loads its data before it responds"),
           row(
                   Set.of(DEFRAGMENTATION, MAINTENANCE),
-                  with(ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CPU_STARVED))
+                  with(ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CLIENT_LOAD, CPU_STARVED))
               .lingering()
               .because("requests wait for the database during maintenance"),
           row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))

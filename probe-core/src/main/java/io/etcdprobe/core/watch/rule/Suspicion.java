@@ -3,9 +3,11 @@ package io.etcdprobe.core.watch.rule;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.OwnLoad;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A problem suspected by a rule at one moment. If it lasts, it becomes a finding.
@@ -70,6 +72,19 @@ public record Suspicion(
   public Suspicion advice(String other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);
+  }
+
+  /**
+   * Returns the same with the work that keeps etcd busy, and advice about that work.
+   *
+   * @param load null leaves the suspicion as it is
+   */
+  public Suspicion under(@Nullable OwnLoad load) {
+    return load == null
+        ? this
+        : text(text + ", while " + load.text())
+            .evidence(load.evidence())
+            .advice(Cause.CLIENT_LOAD.advice(member));
   }
 
   /** The same, reported only if it lasts so long. */

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.database;
 
 import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -37,6 +38,13 @@ public final class QuotaRule implements Rule {
 
   /** The limit of etcdDatabaseQuotaLowSpace in the etcd mixin. */
   private static final double FULL = 0.95;
+
+  /**
+   * The cost of a put of the default {@code --max-request-bytes}. etcd raises NOSPACE as soon as
+   * the file's size, including free pages, plus the cost of one request reaches the quota. A put
+   * costs its key, its value and 256 bytes (server/storage/quota.go).
+   */
+  private static final double LARGEST_WRITE = 1.5 * 1024 * 1024 + 256;
 
   /** The two limits of etcdDatabaseHighFragmentationRatio in the etcd mixin. */
   private static final double FRAGMENTED = 0.5;
@@ -122,31 +130,36 @@ public final class QuotaRule implements Rule {
     double size = space.size();
     double inUse = space.inUse();
     double part = size / space.quota();
-    if (part >= Thresholds.QUOTA_RATIO) {
+    boolean oneWriteLeft = size + LARGEST_WRITE >= space.quota();
+    boolean nearlyFull = part >= Thresholds.QUOTA_RATIO || oneWriteLeft;
+    if (nearlyFull) {
       suspicions.add(
           Suspicion.of(member, Cause.QUOTA, part >= FULL ? Severity.CRITICAL : Severity.WARNING)
               .text(
-                  ("the database has reached %s of its quota%s; at 100 %% the cluster rejects"
-                          + " writes")
+                  "the database has reached %s of its quota%s. %s"
                       .formatted(
                           FigureText.percent(part),
                           growth == null
                               ? ""
                               : ", and all of it in "
                                   + FigureText.seconds(growth.secondsLeft())
-                                  + pace(growth)))
+                                  + pace(growth),
+                          oneWriteLeft && part < 1
+                              ? "One write of "
+                                  + FigureText.bytes(space.quota() - size)
+                                  + " raises the NOSPACE alarm"
+                              : "At 100% the cluster rejects writes"))
               .evidence("db_bytes", size, space.sizeSource())
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .evidence("quota_bytes", space.quota(), space.quotaSource())
+              .evidence(growth == null ? List.of() : List.of(rate(growth, space)))
               .advice(
                   inUse < size / 2
                       ? "most of it is empty: compact and defragment, one member after the other"
                       : "compact, find what grows, or raise --quota-backend-bytes")
               .after(Thresholds.LASTING_NANOS));
     }
-    if (part < Thresholds.QUOTA_RATIO
-        && growth != null
-        && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
+    if (!nearlyFull && growth != null && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
       suspicions.add(growing(member, space, growth));
     }
     if (inUse / size < FRAGMENTED && inUse > WORTH_DEFRAGMENTING) {
@@ -172,10 +185,14 @@ public final class QuotaRule implements Rule {
                 + pace(growth))
         .evidence("db_in_use_bytes", space.inUse(), space.inUseSource())
         .evidence("quota_bytes", space.quota(), space.quotaSource())
-        .evidence("growth_bytes_per_second", growth.bytesPerSecond(), space.inUseSource())
+        .evidence(List.of(rate(growth, space)))
         .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
         .advice("find what writes (etcd-probe top), and check whether compaction runs")
         .after(GROWS_AFTER_NANOS);
+  }
+
+  private static Evidence rate(QuotaForecast growth, Space space) {
+    return new Evidence(QuotaForecast.GROWTH_KEY, growth.bytesPerSecond(), space.inUseSource());
   }
 
   private static String pace(QuotaForecast growth) {

@@ -33,9 +33,11 @@ public final class CpuRule implements MemberRule {
     }
     Lateness lateness = state.lateness();
     if (lateness.always()) {
-      return starved(member, lateness.medianNanos());
+      return starved(member, lateness.medianNanos()).under(state.ownLoad());
     }
-    return lateness.veryLate() > 1 ? doubted(member, lateness.veryLate()) : null;
+    return lateness.veryLate() > 1
+        ? doubted(member, lateness.veryLate()).under(state.ownLoad())
+        : null;
   }
 
   private static Suspicion hangs(MemberWindow member, Facts facts) {

@@ -51,7 +51,8 @@ public final class HostRule implements MemberRule {
             .text(
                 "some task of its machine waits for a processor in %s of the time"
                     .formatted(FigureText.percent(cpu)))
-            .evidence("cpu_pressure_ratio", cpu, "/proc/pressure/cpu");
+            .evidence("cpu_pressure_ratio", cpu, "/proc/pressure/cpu")
+            .under(facts.of(member).ownLoad());
   }
 
   /** How much a total grew, as a part of the window's time; 0 if unknown. */

@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 /** Overloaded members, without a fault of disk, processor or network. */
 public final class LoadRule implements Rule {
 
-  /** The critical level of NodeFileDescriptorLimit in the node exporter's mixin. */
-  private static final double DESCRIPTORS_FULL = 0.9;
-
   /** The critical level of etcdHighNumberOfFailedGRPCRequests in the etcd mixin. */
   private static final double FAILED = 0.05;
 
@@ -79,19 +76,6 @@ public final class LoadRule implements Rule {
                 .after(Thresholds.LASTING_NANOS));
       }
       failedRequests(member, cluster, elected, suspicions);
-      double descriptors =
-          metrics.value(EtcdMetric.DESCRIPTORS) / metrics.value(EtcdMetric.DESCRIPTOR_LIMIT);
-      if (descriptors >= DESCRIPTORS_FULL) {
-        suspicions.add(
-            Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
-                .text(
-                    FigureText.percent(descriptors)
-                        + " of its file descriptors are used; if none is left, it cannot open a"
-                        + " segment")
-                .evidence("descriptors_used_ratio", descriptors, EtcdMetric.DESCRIPTORS)
-                .advice("raise the limit (LimitNOFILE) and check for clients that leak connections")
-                .after(Thresholds.LASTING_NANOS));
-      }
     }
     return suspicions;
   }

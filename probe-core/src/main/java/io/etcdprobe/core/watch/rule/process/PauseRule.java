@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.OwnLoad;
 import io.etcdprobe.core.watch.fact.Pause;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.TimingText;
@@ -75,6 +76,8 @@ public final class PauseRule implements MemberRule {
               .evidence("pause_at_least_seconds", longest.atLeastNanos() / 1e9, "/debug/vars")
               .evidence("pause_at_most_seconds", longest.atMostNanos() / 1e9, "/debug/vars");
     }
+    // Load explains a pause only if it also slows the member down between pauses.
+    OwnLoad load = facts.of(member).ownLoad();
     return suspicion
         .evidence("pauses", pauses.size(), "/debug/vars")
         .evidence("late_heartbeats", late, EtcdMetric.HEARTBEAT_SEND_FAILURES)
@@ -86,7 +89,8 @@ public final class PauseRule implements MemberRule {
                 + (leads ? ", on the leader: " : led ? ", while it led: " : ", on a follower: ")
                 + scale.meaning(stalls)
                 + (doubtful ? "; its disk is not seen, and it may have waited for that" : "")
-                + TimingText.assumed(member, cluster));
+                + TimingText.assumed(member, cluster))
+        .under(load != null && load.slow() ? load : null);
   }
 
   private static String paused(Pause longest, List<Pause> pauses, int late) {

@@ -158,17 +158,46 @@ public final class RaftRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       Long match = raft.match().get(member.id());
       long behind = match == null ? 0 : raft.commit() - match;
-      if (!member.is(leader) && behind >= Thresholds.LAGGING_ENTRIES && lastingly(leader, member)) {
+      long late = lateNanos(leader, member, cluster);
+      boolean tooLate = late >= Thresholds.WRITES_WITHIN_NANOS;
+      boolean many = behind >= Thresholds.LAGGING_ENTRIES && lastingly(leader, member);
+      if (!member.is(leader) && (many || tooLate)) {
         suspicions.add(
             Suspicion.of(
                     member,
                     Cause.FOLLOWER_LAGGING,
-                    behind >= FAR_BEHIND ? Severity.WARNING : Severity.INFO)
-                .text("it is " + behind + " entries behind the leader")
+                    behind >= FAR_BEHIND || tooLate ? Severity.WARNING : Severity.INFO)
+                .text(
+                    "it is %s entries%s behind the leader"
+                        .formatted(behind, tooLate ? " and " + FigureText.nanos(late) : ""))
                 .evidence("entries_behind", behind, "/debug/vars raft.status")
                 .after(Thresholds.LASTING_NANOS));
       }
     }
+  }
+
+  /**
+   * Returns how long ago the leader committed the oldest entry that a voter has not confirmed, at
+   * least, in nanoseconds. Unlike the number of entries, this does not depend on the write rate.
+   * Returns 0 unless the voter responds and follows a leader, because other rules cover that.
+   */
+  private static long lateNanos(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
+    RaftReading own = Lookback.fresh(member.raft(), cluster.nowNanos());
+    ReadResult<RaftReading> latest = leader.raft().getLast();
+    RaftReading now = latest.answer();
+    Long match = now == null ? null : now.match().get(member.id());
+    if (own == null || !own.hasLeader() || member.learner() || match == null) {
+      return 0;
+    }
+    long since = latest.startNanos();
+    for (ReadResult<RaftReading> earlier : leader.raft().reversed()) {
+      RaftReading raft = earlier.answer();
+      if (raft == null || !raft.leads() || raft.commit() <= match) {
+        break;
+      }
+      since = Math.min(since, earlier.endNanos());
+    }
+    return latest.startNanos() - since;
   }
 
   /**

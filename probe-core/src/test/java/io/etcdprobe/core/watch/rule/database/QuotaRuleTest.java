@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.Alarm;
+import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -72,5 +74,21 @@ class QuotaRuleTest {
     assertThat(alarms(cluster))
         .extracting(Suspicion::member, suspicion -> suspicion.text().split(" ")[2])
         .containsExactly(tuple("m3", "NOSPACE"), tuple(Finding.CLUSTER, "CORRUPT"));
+  }
+
+  @Test
+  void warnsWhenOneWriteCanExhaustASmallQuota() {
+    Samples member =
+        Samples.leader()
+            .value(EtcdMetric.QUOTA, 4e6)
+            .value(EtcdMetric.DB_SIZE, 2.6e6)
+            .value(EtcdMetric.DB_IN_USE, 1e6)
+            .healthy(5);
+
+    assertThat(new QuotaRule().suspect(Facts.of(Samples.cluster(member))))
+        .singleElement()
+        .extracting(Suspicion::text)
+        .asString()
+        .endsWith("One write of 1.4 MB raises the NOSPACE alarm");
   }
 }

@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,10 +36,13 @@ class NetworkRuleTest {
   /** The distance lasts for ever, and so would the silence about all that it explained. */
   @Test
   void shouldHideNoWarningBehindTheDistanceOfMembers() {
-    Samples full =
-        follower("m2").value(EtcdMetric.DESCRIPTORS, 99).value(EtcdMetric.DESCRIPTOR_LIMIT, 100);
+    Samples failing = follower("m2").byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 0.0));
+    Samples[] members = stretched(70, failing);
+    failing
+        .byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 100.0))
+        .second(2 * MS, 140 * MS, 140 * MS, MS);
 
-    assertThat(judge(stretched(70, full)))
+    assertThat(judge(members))
         .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
         .containsExactlyInAnyOrder(
             tuple("m1", Cause.NETWORK_SLOW, Severity.INFO),

@@ -1,0 +1,11 @@
+package io.etcdprobe.core.attribution.keys;
+
+import io.etcdprobe.core.watch.member.ClientLoad;
+
+/**
+ * The requests that one member served.
+ *
+ * @param endpoint the member's client URL
+ * @param load its requests, traffic and watchers
+ */
+public record MemberLoad(String endpoint, ClientLoad load) {}

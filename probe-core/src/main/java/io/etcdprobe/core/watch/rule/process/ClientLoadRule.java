@@ -1,0 +1,44 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.OwnLoad;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a member that is busy and slow: etcd itself uses the CPU ({@link OwnLoad}), and most
+ * reads that need neither the disk nor another member are late. A busy member that responds quickly
+ * is healthy.
+ *
+ * <p>The Raft loop waits for the same CPUs. So it is a notice when those reads are late by half a
+ * heartbeat interval, and a warning from a whole one.
+ */
+public final class ClientLoadRule implements MemberRule {
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    OwnLoad load = facts.of(member).ownLoad();
+    if (load == null
+        || !load.slow()
+        || facts.of(member).starting()
+        || facts.probe().recentlyExplains(load.lateNanos())) {
+      return null;
+    }
+    boolean severe = load.lateNanos() >= facts.window().timing(member).heartbeatNanos();
+    return Suspicion.of(member, Cause.CLIENT_LOAD, severe ? Severity.WARNING : Severity.INFO)
+        .text(
+            "reads of one key are "
+                + FigureText.nanos(load.lateNanos())
+                + " late, while "
+                + load.text())
+        .evidence("median_lateness_seconds", load.lateNanos() / 1e9, "KV.Range")
+        .evidence(load.evidence())
+        .after(Thresholds.LASTING_NANOS);
+  }
+}

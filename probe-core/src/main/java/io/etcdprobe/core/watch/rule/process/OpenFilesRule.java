@@ -1,0 +1,53 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports a member that is running out of client connections.
+ *
+ * <p>etcd reserves 150 file descriptors for itself, and each client listener accepts only as many
+ * connections as the rest of the limit (server/embed/etcd.go, reservedInternalFDNum). Further
+ * clients wait in the kernel's queue, and get no error. The metrics count all descriptors, not
+ * connections, so this rule is early by the few dozen that etcd really uses for itself.
+ */
+public final class OpenFilesRule implements MemberRule {
+
+  private static final int RESERVED = 150;
+
+  /** The share at which etcd logs a warning (server/etcdserver/metrics.go). */
+  private static final double NEARLY_FULL = 0.8;
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    MetricsReading metrics = Lookback.fresh(member.metrics(), facts.window().nowNanos());
+    if (metrics == null) {
+      return null;
+    }
+    double open = metrics.value(EtcdMetric.DESCRIPTORS);
+    double limit = metrics.value(EtcdMetric.DESCRIPTOR_LIMIT);
+    double connections = limit - RESERVED;
+    if (!(connections > 0 && open >= NEARLY_FULL * connections)) {
+      return null;
+    }
+    return Suspicion.of(
+            member, Cause.OPEN_FILES, open >= connections ? Severity.CRITICAL : Severity.WARNING)
+        .text(
+            ("it has %s files and connections open, and stops accepting clients at %s connections"
+                    + " (its limit of %s, minus %s that etcd reserves)")
+                .formatted(Math.round(open), Math.round(connections), Math.round(limit), RESERVED))
+        .evidence("open_descriptors", open, EtcdMetric.DESCRIPTORS)
+        .evidence("descriptor_limit", limit, EtcdMetric.DESCRIPTOR_LIMIT)
+        .asMeasured()
+        .after(Thresholds.LASTING_NANOS);
+  }
+}

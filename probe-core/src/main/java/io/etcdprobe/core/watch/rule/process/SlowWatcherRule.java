@@ -1,0 +1,64 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.rule.MemberRule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports watchers that stay behind.
+ *
+ * <p>etcd counts every watcher that starts at an old revision as slow until its next catch-up
+ * round, which runs every 100ms. So the gauge alone proves nothing where watches are opened all the
+ * time. Watchers stay behind only if the queue of their stream is full, or if there are more of
+ * them than one round takes (server/storage/mvcc/watchable_store.go).
+ */
+public final class SlowWatcherRule implements MemberRule {
+
+  /**
+   * The responses that fit into the queue of a stream (chanBufLen). Each has at least one event.
+   */
+  private static final int QUEUE_LENGTH = 128;
+
+  /** The watchers that one round takes (maxWatchersPerSync). */
+  private static final int PER_ROUND = 512;
+
+  @Override
+  public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    long now = facts.window().nowNanos();
+    MetricsReading last = Lookback.fresh(member.metrics(), now);
+    if (last == null
+        || !Lookback.answers(member.metrics(), now, Thresholds.SHORT_WINDOW_NANOS).stream()
+            .allMatch(SlowWatcherRule::behind)) {
+      return null;
+    }
+    double slow = last.value(EtcdMetric.SLOW_WATCHERS);
+    double all = last.value(EtcdMetric.WATCHERS);
+    double pending = last.value(EtcdMetric.PENDING_EVENTS);
+    Suspicion suspicion =
+        Suspicion.of(member, Cause.SLOW_WATCHERS, Severity.WARNING)
+            .evidence("slow_watchers", slow, EtcdMetric.SLOW_WATCHERS)
+            .evidence("watchers", all, EtcdMetric.WATCHERS)
+            .evidence("pending_events", pending, EtcdMetric.PENDING_EVENTS)
+            .after(Thresholds.SUSTAINED_NANOS);
+    String text = "%s of its %s watchers stay behind".formatted(Math.round(slow), Math.round(all));
+    return pending >= QUEUE_LENGTH
+        ? suspicion.text(text + ", and " + Math.round(pending) + " events wait to be sent")
+        : suspicion
+            .text(text + ", more than etcd catches up in one round (" + PER_ROUND + ")")
+            .advice("see how many watches the clients open with etcd-probe top");
+  }
+
+  private static boolean behind(MetricsReading metrics) {
+    double slow = metrics.value(EtcdMetric.SLOW_WATCHERS);
+    return slow > PER_ROUND
+        || (slow > 0 && metrics.value(EtcdMetric.PENDING_EVENTS) >= QUEUE_LENGTH);
+  }
+}

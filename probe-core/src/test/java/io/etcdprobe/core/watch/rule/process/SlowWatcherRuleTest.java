@@ -1,0 +1,45 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SlowWatcherRuleTest {
+
+  private static Samples watched(Samples member, int slow, int pending, int seconds) {
+    return member
+        .value(EtcdMetric.WATCHERS, 1000)
+        .value(EtcdMetric.SLOW_WATCHERS, slow)
+        .value(EtcdMetric.PENDING_EVENTS, pending)
+        .healthy(seconds);
+  }
+
+  private static List<String> texts(Samples member) {
+    return Samples.judge(Samples.cluster(member)).stream().map(Suspicion::text).toList();
+  }
+
+  @Test
+  void reportsWatchersBehindAFullQueue() {
+    assertThat(texts(watched(Samples.leader(), 20, 128, 10)))
+        .containsExactly("20 of its 1000 watchers stay behind, and 128 events wait to be sent");
+  }
+
+  @Test
+  void reportsMoreWatchersThanOneRoundTakes() {
+    assertThat(texts(watched(Samples.leader(), 513, 0, 10))).hasSize(1);
+  }
+
+  @Test
+  void ignoresWatchesThatKeepStartingAtOldRevisions() {
+    assertThat(texts(watched(Samples.leader(), 512, 127, 10))).isEmpty();
+  }
+
+  @Test
+  void ignoresABurst() {
+    assertThat(texts(watched(watched(Samples.leader(), 0, 0, 10), 900, 500, 4))).isEmpty();
+  }
+}
