@@ -172,6 +172,10 @@ public final class SuppressionTable {
               .on(CLUSTER)
               .when(EFFECT_IS_INFERRED)
               .because("no member has a leader"),
+          row(Set.of(WRITES_STALLED), Set.of(NETWORK_PARTITION))
+              .on(CLUSTER)
+              .when(EFFECT_IS_INFERRED)
+              .because("a follower gives up on a leader that is stuck"),
           row(Set.of(NO_LEADER, WRITES_STALLED, MAINTENANCE), Set.of(OVERLOAD))
               .on(CLUSTER)
               .lingering()

@@ -68,8 +68,10 @@ class ApiServersTest {
   }
 
   @Test
-  void aMemberDownIsCriticalBesideTheOnlyApiServer() {
-    assertThat(memberDown(cluster(key(2, 11)))).isEqualTo(Severity.WARNING);
+  void aMemberDownIsCriticalBesideAnApiServer() {
+    assertThat(memberDown(cluster(key(2, 11))))
+        .as("controllers on its node lose their leases")
+        .isEqualTo(Severity.CRITICAL);
     assertThat(memberDown(cluster(key(3, 10))))
         .as("before its key expires")
         .isEqualTo(Severity.CRITICAL);
