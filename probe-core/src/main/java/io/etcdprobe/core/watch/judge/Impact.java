@@ -273,6 +273,9 @@ final class Impact {
 
   private String redundancy() {
     int margin = facts.quorum().margin();
+    if (facts.quorum().serving() == 0) {
+      return "No write can commit, unless only the probe's own connection is at fault.";
+    }
     if (!facts.quorum().known()) {
       return "Clients of " + name + " need another member.";
     }

@@ -134,7 +134,10 @@ public final class QuotaRule implements Rule {
     boolean nearlyFull = part >= Thresholds.QUOTA_RATIO || oneWriteLeft;
     if (nearlyFull) {
       suspicions.add(
-          Suspicion.of(member, Cause.QUOTA, part >= FULL ? Severity.CRITICAL : Severity.WARNING)
+          Suspicion.of(
+                  member,
+                  Cause.QUOTA,
+                  part >= FULL || imminent(growth) ? Severity.CRITICAL : Severity.WARNING)
               .text(
                   "the database has reached %s of its quota%s. %s"
                       .formatted(
@@ -172,11 +175,20 @@ public final class QuotaRule implements Rule {
     }
   }
 
+  /** Returns whether writes are about to fail, because the quota is reached within seconds. */
+  private static boolean imminent(@Nullable QuotaForecast growth) {
+    return growth != null && growth.secondsLeft() < Thresholds.WINDOW_NANOS / 1e9;
+  }
+
   private static Suspicion growing(MemberWindow member, Space space, QuotaForecast growth) {
     return Suspicion.of(
             member,
             Cause.QUOTA,
-            growth.secondsLeft() < Thresholds.FULL_SOON_SECONDS ? Severity.WARNING : Severity.INFO)
+            imminent(growth)
+                ? Severity.CRITICAL
+                : growth.secondsLeft() < Thresholds.FULL_SOON_SECONDS
+                    ? Severity.WARNING
+                    : Severity.INFO)
         .text(
             "the database grows by "
                 + FigureText.bytes(growth.bytesPerSecond())
