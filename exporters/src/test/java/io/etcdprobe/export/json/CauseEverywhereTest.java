@@ -40,8 +40,6 @@ class CauseEverywhereTest {
   /** Causes that no scenario produces, with the reason. */
   private static final Set<Cause> NOT_PLAYED =
       Set.of(
-          // Needs a host that two members share; the members of the lab have separate disks.
-          Cause.SHARED_STALL,
           // Needs --unsafe-no-fsync; the scenario is not written yet.
           Cause.NOT_DURABLE,
           // Needs a database of more than 200 MB of which half is free; not written yet.

@@ -51,6 +51,11 @@ class SidecarMetricsTest {
             .with(
                 "certificates",
                 List.of(new CertificateExpiry("m1", "peer", Instant.EPOCH, Instant.EPOCH)))
+            .with(
+                "cluster",
+                RecordBuilder.from(partly.watch().cluster())
+                    .with("longestCommitStallNanos", 0L)
+                    .build())
             .build();
     metrics.update(withDataVolume(SidecarReports.with(partly, watch)));
 

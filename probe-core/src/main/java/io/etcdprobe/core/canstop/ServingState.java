@@ -7,7 +7,7 @@ public enum ServingState implements Keyed {
   /** It answers requests that need the quorum, or writes what the leader commits. */
   SERVING(""),
   /** It lacks entries that were committed seconds ago. */
-  BEHIND("is behind the leader"),
+  BEHIND("is behind or stuck"),
   /** Another member sends it the whole database. */
   RECEIVING_SNAPSHOT("is receiving a snapshot"),
   /** It rewrites its database and applies nothing meanwhile. */

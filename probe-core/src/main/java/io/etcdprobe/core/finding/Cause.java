@@ -70,7 +70,7 @@ public enum Cause implements Keyed {
   MEMBER_DOWN(
       "member down",
       "look whether etcd runs on %, and if not, why it ended: the space on its volume, the journal"
-          + " of its host, the kubelet, the kernel's out-of-memory killer"),
+          + " of its host or container, the kernel's out-of-memory killer"),
   /** The probe cannot reach it, while the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
@@ -94,8 +94,7 @@ public enum Cause implements Keyed {
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
-      "fix the members' findings first. If there are none, check the storage that the members"
-          + " share, on each host: iostat -x 1 5; dmesg | tail"),
+      "check the disk on each member's host, and any shared storage: iostat -x 1 5; dmesg | tail"),
   /** Leaders change again and again. */
   LEADER_FLAPPING(
       "leader changes",

@@ -131,7 +131,7 @@ class StopJudgeTest {
         "SERVING SERVING UNKNOWN | m2 | unknown; 1 of 3 voting members would remain, and 2 are"
             + " needed: m3 could not be checked",
         "SERVING SERVING SERVING BEHIND DOWN | m2 | no; 2 of 5 voting members would remain, and 3"
-            + " are needed: m4 is behind the leader, m5 is not responding"
+            + " are needed: m4 is behind or stuck, m5 is not responding"
       })
   void shouldGiveTheReason(String states, String member, String answer) {
     ServingState[] voters =

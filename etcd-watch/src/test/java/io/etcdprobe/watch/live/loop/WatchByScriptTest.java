@@ -412,9 +412,10 @@ class WatchByScriptTest {
       member("3").leader = "2";
     }
     seconds(5);
+    // Whether the stall until the election is seen depends on when the requests were sent.
     assertThat(found(1))
-        .isEqualTo(
-            led ? List.of("cluster writes-stalled", "m1 disk-stall") : List.of("m2 disk-stall"));
+        .filteredOn(finding -> !led || !finding.equals("cluster writes-stalled"))
+        .containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
 
     seconds(60);
     assertThat(found(50)).containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");

@@ -18,6 +18,7 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -167,7 +168,7 @@ public final class DiskText {
     Optional<Stall> longest =
         report.longestStalls(Integer.MAX_VALUE).stream()
             .filter(stall -> stall.origin() != StallOrigin.PROBE)
-            .findFirst();
+            .max(Comparator.comparingLong(Stall::nanos));
     if (forecast != null && longest.isPresent()) {
       page.labelled(
           page.style().faint("impact"),

@@ -86,6 +86,8 @@ final class Expected {
                      below the 500 of a busy cluster
         warn         mounted with nobarrier: remount with barriers
         pass         bbolt commit p99 is 6 ms (95 %: 2 ms to 6 ms), within 25 ms
+        impact       A stall of 2 s on the leader can trigger an election, and API
+                     writes sent during it fail after 7 s.
         forecast     a day of a leader here, estimated from 2 stalls in 60 s (95 %):
                      35 to 17,000 late heartbeats, 36 to 8,000 lost leaderships, at
                      least 83.6 s without writes

@@ -69,10 +69,10 @@ final class CommitStall {
     long age = Long.MAX_VALUE;
     for (MemberWindow member : cluster.members()) {
       RaftReading latest = Lookback.fresh(member.raft(), now);
-      if (latest != null && latest.commit() >= highest) {
-        long seen = unchangedFor(member, latest.commit(), now);
-        age = latest.commit() > highest ? seen : Math.max(age, seen);
-        highest = latest.commit();
+      if (latest != null && index(latest, cluster) >= highest) {
+        long seen = unchangedFor(member, index(latest, cluster), cluster);
+        age = index(latest, cluster) > highest ? seen : Math.max(age, seen);
+        highest = index(latest, cluster);
       }
     }
     for (MemberWindow member : cluster.members()) {
@@ -83,11 +83,17 @@ final class CommitStall {
     return Math.max(0, age);
   }
 
-  private static long unchangedFor(MemberWindow member, long commit, long now) {
+  /** Before etcd 3.6, the only voter advances its commit index without waiting for its disk. */
+  private static long index(RaftReading raft, ClusterWindow cluster) {
+    return cluster.voters() == 1 ? raft.applied() : raft.commit();
+  }
+
+  private static long unchangedFor(MemberWindow member, long index, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
     long age = 0;
     for (ReadResult<RaftReading> result : member.raft().reversed()) {
       RaftReading reading = result.answer();
-      if (reading != null && reading.commit() != commit) {
+      if (reading != null && index(reading, cluster) != index) {
         break;
       }
       age = reading == null ? age : now - result.endNanos();

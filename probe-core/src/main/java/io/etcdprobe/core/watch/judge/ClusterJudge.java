@@ -10,8 +10,10 @@ import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,10 @@ public final class ClusterJudge {
 
   private final List<Stall> stalls = new ArrayList<>();
   private final FindingTracker tracker;
+
+  /** The members' names at the last evaluation, by endpoint. */
+  private Map<String, String> names = Map.of();
+
   private final Runnable between;
 
   /**
@@ -50,6 +56,7 @@ public final class ClusterJudge {
 
   /** Evaluates the next window. */
   public Evaluation evaluate(ClusterWindow window) {
+    forgetProvisionalNames(window);
     Facts facts = Facts.of(window);
     List<Fired> fired = fire(facts, tracker.lately(), between);
     List<Finding> findings =
@@ -57,6 +64,18 @@ public final class ClusterJudge {
             .map(finding -> Impact.describe(finding, facts))
             .toList();
     return new Evaluation(facts, fired, findings, longestStall(facts));
+  }
+
+  /** Until the member list is read, a member is called by its address or its ID. */
+  private void forgetProvisionalNames(ClusterWindow window) {
+    Map<String, String> before = names;
+    names = new HashMap<>();
+    window.members().forEach(member -> names.put(member.endpoint(), member.name()));
+    before.forEach((endpoint, name) -> {
+      if (names.containsKey(endpoint) && !names.containsValue(name)) {
+        tracker.forget(name);
+      }
+    });
   }
 
   private long longestStall(Facts facts) {

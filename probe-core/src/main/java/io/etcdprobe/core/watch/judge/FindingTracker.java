@@ -83,6 +83,12 @@ public final class FindingTracker {
     return findings;
   }
 
+  /** Drops everything about a member, whose suspicions continue under another name. */
+  void forget(String member) {
+    states.keySet().removeIf(key -> key.member.equals(member));
+    ended.keySet().removeIf(key -> key.member.equals(member));
+  }
+
   /** The findings of the last update, and those that ended but are still remembered. */
   public List<Finding> lately() {
     List<Finding> lately = reported(ended);

@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.member.ApiServer;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -56,7 +57,8 @@ final class Impact {
 
   /** Returns the finding with what clients feel now, or will feel if it lasts. */
   static Finding describe(Finding finding, Facts facts) {
-    return finding.withImpact(new Impact(finding.member(), finding.cause(), facts).text());
+    return finding.withImpact(
+        new Impact(finding.member(), finding.cause(), facts).text(finding.severity()));
   }
 
   private Severity damage() {
@@ -104,7 +106,7 @@ final class Impact {
             .anyMatch(election -> own.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
   }
 
-  private String text() {
+  private String text(Severity severity) {
     return switch (cause) {
       case WRITES_STALLED,
           SHARED_STALL,
@@ -122,7 +124,7 @@ final class Impact {
           CLIENT_LOAD,
           DEFRAGMENTATION,
           MAINTENANCE ->
-          delay();
+          severity == Severity.INFO ? latency() : delay();
       case NO_LEADER -> "No write can commit without a leader. " + deadline();
       case MEMBER_DOWN, NOT_SERVING -> absentApiServer() + redundancy();
       case NOT_STARTED -> redundancy();
@@ -156,8 +158,8 @@ final class Impact {
           "Open connections keep working, but after the expiry no new one can be made, so a restart"
               + " causes an outage.";
       case SETTINGS_DIFFER ->
-          "Clients may feel nothing yet, but the member with the lowest limit decides when they"
-              + " do.";
+          "Clients may feel nothing yet. The smallest quota stops all writes when it is reached,"
+              + " and a shorter election timeout causes needless elections.";
       case REVISION_WENT_BACK ->
           facts.servesKubernetes()
               ? "API servers that were not restarted return outdated lists, and their watches miss"
@@ -201,22 +203,29 @@ final class Impact {
     if (blocksRequests() && lostElection()) {
       return name + " lost the leadership. " + election();
     }
+    if (member != null && facts.of(member).unresponsive()) {
+      return "Requests through %s get no response. %s".formatted(via(), deadline());
+    }
+    return latency() + " " + deadline();
+  }
+
+  private String latency() {
     long write = writeNanos();
     String where = member == null ? "" : " through " + via();
     if (write == 0) {
-      return "Requests%s are delayed whenever this happens. %s".formatted(where, deadline());
+      return "Requests%s are delayed whenever this happens.".formatted(where);
     }
     boolean all =
         member != null
             && cluster.leads(member)
+            && cluster.voters() > 1
             && cause.feltThroughAll()
             && cause != Cause.DEFRAGMENTATION;
-    return "Writes%s take %s at the moment%s. %s"
+    return "Recent writes%s took %s%s."
         .formatted(
             where,
             FigureText.nanos(write),
-            all ? ", and all other writes wait for this leader too" : "",
-            deadline());
+            all ? ", and all other writes depend on this leader too" : "");
   }
 
   /** Returns the median time of the recent test writes that succeeded; 0 if there are none. */
@@ -232,7 +241,9 @@ final class Impact {
   }
 
   private String via() {
-    return hasApiServer() ? name + " and its API server" : name;
+    boolean alive =
+        member != null && facts.apiServers().on(member).filter(ApiServer::alive).isPresent();
+    return alive ? name + " and its API server" : name;
   }
 
   private String deadline() {

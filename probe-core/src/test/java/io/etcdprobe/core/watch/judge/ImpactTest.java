@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -118,6 +119,25 @@ class ImpactTest {
             Samples.follower("m3").healthy(23));
 
     assertThat(only(cluster).severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void aNoticeDoesNotThreatenWithDeadlines() {
+    Samples leader = Samples.leader().healthy(20).fsync(0.3).healthy(3);
+
+    assertThat(only(Samples.cluster(leader)).impact())
+        .isEqualTo("Recent writes through m1 took 2 ms.");
+  }
+
+  @Test
+  void aMemberIsReportedOnceWhenItsNameBecomesKnown() {
+    ClusterWindow named = Samples.cluster(Samples.leader().healthy(20).fsync(1.5).healthy(3));
+    MemberWindow unnamed =
+        RecordBuilder.from(named.members().getFirst()).with("name", "m1:2379").build();
+    ClusterJudge judge = new ClusterJudge(0, () -> {});
+    judge.evaluate(RecordBuilder.from(named).with("members", List.of(unnamed)).build());
+
+    assertThat(judge.evaluate(named).findings()).extracting(Finding::member).containsExactly("m1");
   }
 
   @Test

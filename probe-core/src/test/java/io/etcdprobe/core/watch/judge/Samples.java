@@ -73,6 +73,7 @@ public final class Samples {
   private boolean learner;
   private List<String> errors = List.of();
   private long committed = 10_000;
+  private long unsynced;
   private long revision = 1;
   private boolean stated = true;
   private long term = 5;
@@ -138,6 +139,12 @@ public final class Samples {
   /** Sets the number of committed entries from now on. */
   public Samples committed(long index) {
     committed = index;
+    return this;
+  }
+
+  /** Lets its commit index run ahead of what it has synced and applied. */
+  public Samples unsynced(long entries) {
+    unsynced = entries;
     return this;
   }
 
@@ -287,7 +294,7 @@ public final class Samples {
     return new RaftReading(
         leader ? "leader" : name,
         term,
-        committed,
+        committed + unsynced,
         committed,
         leaderId,
         state,

@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,24 +42,36 @@ public final class DiskHangRule implements MemberRule {
         StallSeverity.of(member, cluster).severity(new StallSeverity.Stalls(nanos / 1e9, 1, led));
     // After some seconds it no longer counts as serving.
     int hanging = LaggingMembers.standsStill(member.id(), cluster) ? 0 : 1;
-    boolean othersCommit =
-        facts.quorum().margin() - hanging >= 0 && facts.commitStallNanos() < nanos / 2;
+    boolean spare =
+        facts.quorum().margin() - hanging >= 0 && othersServed(member, cluster, now - nanos);
     return Suspicion.of(member, Cause.DISK_STALL, severity)
         .text(
             "a write to its WAL has hung for "
                 + FigureText.nanos(nanos)
                 + (leads ? " on the leader" : led ? ", since it led" : " on a follower")
-                + ". etcd still accepts requests, so its clients wait instead of using another"
-                + " member")
+                + ". etcd still accepts requests, so its clients wait instead of getting an error")
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
-            othersCommit
+            spare
                 ? ("stop etcd on %1$s, because clients avoid a dead member but wait for a hanging"
                         + " one (check first: etcd-probe can-stop %1$s). Then look at its disk:"
                         + " dmesg | tail")
                     .formatted(member.name())
-                : "stop no member. Look at the disk of "
-                    + member.name()
-                    + ": iostat -x 1 5; dmesg | tail");
+                : Cause.WRITES_STALLED.advice(member.name()) + ". Stop no member meanwhile");
+  }
+
+  /**
+   * Returns whether a request through another member succeeded while the write was seen to hang.
+   */
+  private static boolean othersServed(MemberWindow member, ClusterWindow cluster, long fromNanos) {
+    long toNanos = member.metrics().getLast().startNanos();
+    return cluster.members().stream()
+        .filter(other -> !other.is(member))
+        .flatMap(other ->
+            Stream.concat(other.canary().puts().stream(), other.canary().linearizable().stream()))
+        .anyMatch(request ->
+            request.ok()
+                && request.startNanos() - fromNanos >= 0
+                && toNanos - request.endNanos() >= 0);
   }
 }

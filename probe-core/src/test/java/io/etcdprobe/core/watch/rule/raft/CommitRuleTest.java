@@ -52,6 +52,15 @@ class CommitRuleTest {
   }
 
   @Test
+  void reportsTheOnlyMemberAlthoughItsCommitIndexRunsAheadOfItsDisk() {
+    for (int second = 1; second <= 5; second++) {
+      m1.unsynced(second).hanging(1);
+    }
+
+    assertThat(severities(Samples.cluster(m1))).containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
   void ignoresAnIdleCluster() {
     assertThat(severities(Samples.cluster(m1.healthy(20), m2.healthy(20), m3.healthy(20))))
         .isEmpty();
