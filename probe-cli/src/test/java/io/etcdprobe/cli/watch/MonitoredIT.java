@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
@@ -112,7 +111,19 @@ class MonitoredIT {
 
         assertThat(told.at("/members/0/latency/put").asLong()).isPositive();
         assertThat(told.at("/cluster/leader").asText()).isEqualTo("m1");
-        assertThat(((ObjectNode) told).size()).isEqualTo(9);
+        assertThat(told.fieldNames())
+            .toIterable()
+            .containsExactly(
+                "schema",
+                "time",
+                "status",
+                "cluster",
+                "members",
+                "unwatched",
+                "findings",
+                "peers",
+                "availability",
+                "certificates");
         assertThat(told.at("/peers/paths").isArray()).isTrue();
         assertThat(nagios.out()).startsWith("OK: m1 is the leader in term ").contains("'m1_put'=0");
         assertThat(text.text()).startsWith("OK at ").contains("m1 is the leader");
