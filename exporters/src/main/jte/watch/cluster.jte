@@ -1,3 +1,4 @@
+@import io.etcdprobe.core.common.latency.LatencyText
 @import io.etcdprobe.core.finding.WatchStatus
 @import io.etcdprobe.export.html.ClusterPage
 @import io.etcdprobe.export.html.Formats
@@ -15,7 +16,7 @@
   @if(report != null)
     <p class="muted">
       Judged <time datetime="${report.time().toString()}">${Formats.utc(report.time())}</time>,
-      ${Quantity.span(Duration.between(report.time(), page.now()))} ago
+      ${LatencyText.span(Duration.between(report.time(), page.now()))} ago
     </p>
   @endif
 </header>

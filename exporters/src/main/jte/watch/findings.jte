@@ -1,3 +1,4 @@
+@import io.etcdprobe.core.common.latency.LatencyText
 @import io.etcdprobe.core.finding.WatchReport
 @import io.etcdprobe.core.finding.WatchStatus
 @import io.etcdprobe.export.html.FindingCard
@@ -26,7 +27,7 @@
         <p class="advice"><strong>What to do: </strong><bdi>${finding.advice()}</bdi></p>
       @endif
       <p class="muted">
-        For ${Quantity.span(card.age())}, since
+        For ${LatencyText.span(card.age())}, since
         <time datetime="${finding.since().toString()}">${Formats.utc(finding.since())}</time>
       </p>
       @if(!finding.evidence().isEmpty())

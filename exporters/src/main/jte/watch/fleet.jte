@@ -51,6 +51,6 @@
     <a href="metrics">Metrics</a>
     <a href="api/v1/clusters">Clusters as JSON</a>
   </nav>
-  <p class="muted">renewed every ${StatusPage.REFRESH_SECONDS} s</p>
+  <p class="muted">renewed every ${StatusPage.REFRESH_SECONDS}s</p>
 </footer>
 `)

@@ -1,3 +1,4 @@
+@import io.etcdprobe.core.common.latency.LatencyText
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.html.MachineCard
 @import io.etcdprobe.export.html.RatioBar
@@ -28,7 +29,7 @@
     @endif
     <div><dt>Processors</dt><dd>${host.cpus()}</dd></div>
     @for(var wait : card.waits().entrySet())
-      <div><dt>${wait.getKey()}</dt><dd>${Quantity.span(wait.getValue())}</dd></div>
+      <div><dt>${wait.getKey()}</dt><dd>${LatencyText.span(wait.getValue())}</dd></div>
     @endfor
     @if(host.device() != null)
       <div><dt>Device <bdi>${host.device().name()}</bdi></dt><dd>${MachineCard.activity(host.device())}</dd></div>

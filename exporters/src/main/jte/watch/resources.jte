@@ -13,7 +13,7 @@
   <h2 id="self">etcd-probe itself</h2>
   <dl class="card facts">
     @if(card.uptimeSeconds() > 0)
-      <div><dt>Running for</dt><dd>${Quantity.span(Duration.ofSeconds((long) card.uptimeSeconds()))}</dd></div>
+      <div><dt>Running for</dt><dd>${LatencyText.span(Duration.ofSeconds((long) card.uptimeSeconds()))}</dd></div>
       <div><dt>Processor</dt><dd>${Quantity.percent(card.cpuUsage())} of one, on average</dd></div>
     @endif
     <div>

@@ -1,3 +1,4 @@
+@import io.etcdprobe.core.common.latency.LatencyText
 @import io.etcdprobe.export.html.DiskCard
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.html.HeatmapPicture
@@ -15,7 +16,7 @@
     <p class="muted">
       <time datetime="${report.watch().time().toString()}">${Formats.utc(report.watch().time())}</time>
       @if(page.stale())
-        <strong class="stale">The last judgement is ${Quantity.span(page.age())} old.</strong>
+        <strong class="stale">The last judgement is ${LatencyText.span(page.age())} old.</strong>
       @endif
     </p>
   @endif
@@ -60,7 +61,7 @@
     @else
       etcd-probe <bdi>${report.version()}</bdi>, revision <bdi>${report.revision()}</bdi>;
     @endif
-    renewed every ${StatusPage.REFRESH_SECONDS} s
+    renewed every ${StatusPage.REFRESH_SECONDS}s
   </p>
 </footer>
 `)

@@ -44,7 +44,7 @@ public final class FleetReports {
             .findings()
             .getFirst()
             .with(
-                "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94 % of all",
+                "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of all",
                 List.of(backup));
     return FleetReport.of(
         NOW, List.of(new ClusterState("c1", Map.of(), report.withFindings(List.of(named)), "")));
@@ -84,7 +84,7 @@ public final class FleetReports {
                     Cause.DISK_STALL,
                     Severity.CRITICAL,
                     NOW,
-                    "an fdatasync took 1.2 s",
+                    "an fdatasync took 1.2s",
                     List.of(),
                     "look at its disk"))
             : List.of(),

@@ -116,7 +116,7 @@ public final class SidecarReports {
                 Severity.WARNING,
                 WatchReports.NOW.minusSeconds(5),
                 names[0] + " is slow",
-                "Writes through " + names[0] + " take 30 ms at the moment.",
+                "Writes through " + names[0] + " take 30ms at the moment.",
                 List.of(new Evidence("mean_seconds", 0.03, names[0])),
                 "look at " + names[0],
                 List.of(
@@ -211,7 +211,7 @@ public final class SidecarReports {
     }
     return new DiskProbeReport(
         state,
-        well ? "" : "a sample has been under way for 2.34 s: sampling every 10 s until it ends",
+        well ? "" : "a sample has been under way for 2.34s: sampling every 10s until it ends",
         "/var/lib/etcd-probe",
         well ? SECOND : 10 * SECOND,
         259_000,

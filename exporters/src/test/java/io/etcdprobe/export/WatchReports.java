@@ -235,7 +235,7 @@ public final class WatchReports {
                 "serializable-read", 500_000L,
                 "status", 600_000L,
                 "fsync-p99", 1_020 * MILLI))
-        .with("troubles", Map.of("metrics", "https://m2.example:2379/metrics: timed out after 1 s"))
+        .with("troubles", Map.of("metrics", "https://m2.example:2379/metrics: timed out after 1s"))
         .with("note", "stalled twice in the last minute")
         .with("timing", null)
         .build();
@@ -268,7 +268,7 @@ public final class WatchReports {
         Cause.DISK_STALL,
         Severity.CRITICAL,
         NOW.minusSeconds(42),
-        "an fdatasync of the WAL stood still for at least 1.02 s; beyond (E-1)H = 900 ms a leader"
+        "an fdatasync of the WAL stood still for at least 1.02s; beyond (E-1)H = 900ms a leader"
             + " may lose its leadership",
         List.of(
             new Evidence("slowest_fsync_seconds", 1.02, "etcd_disk_wal_fsync_duration_seconds"),
@@ -296,7 +296,7 @@ public final class WatchReports {
         Cause.QUOTA,
         Severity.WARNING,
         NOW.minusSeconds(3 * 86_400 + 7200),
-        "the database is 1.9 GB, 88.5 % of its quota of 2.1 GB",
+        "the database is 1.9 GB, 88.5% of its quota of 2.1 GB",
         List.of(new Evidence("quota_ratio", 0.885, "Maintenance.Status")),
         "compact and defragment, or raise --quota-backend-bytes");
   }

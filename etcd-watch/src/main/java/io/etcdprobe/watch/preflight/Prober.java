@@ -119,9 +119,9 @@ final class Prober {
         reported = clock.nanoTime();
         progress.doing(
             (reported - start) / SECOND_NANOS
-                + " s of "
+                + "s of "
                 + plan.durationNanos() / SECOND_NANOS
-                + " s");
+                + "s");
       }
     }
   }

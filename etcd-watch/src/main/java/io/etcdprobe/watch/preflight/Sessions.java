@@ -112,7 +112,7 @@ final class Sessions {
         || what.durationNanos() / what.datagramNanos() > 360_000
         || what.durationNanos() > Duration.ofHours(1).toNanos()
         || what.bulkNanos() > Duration.ofSeconds(30).toNanos()) {
-      return "probes for at most 1 h, 30 s of bulk data, and 1000 datagrams a second";
+      return "probes for at most 1h, 30s of bulk data, and 1000 datagrams a second";
     }
     for (int port : what.ports()) {
       if (port < 1 || port > 65_535) {

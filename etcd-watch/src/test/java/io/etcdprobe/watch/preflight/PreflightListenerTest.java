@@ -399,7 +399,7 @@ class PreflightListenerTest {
                   Message.Records.class,
                   TIMEOUT_MILLIS))
           .isInstanceOf(PreflightException.class)
-          .hasMessageContaining("at most 1 h");
+          .hasMessageContaining("at most 1h");
       assertThatThrownBy(() ->
               talk.request(
                   new Message.OpenSession(Integer.MAX_VALUE, 0),

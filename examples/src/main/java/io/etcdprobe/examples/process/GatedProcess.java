@@ -43,7 +43,7 @@ public final class GatedProcess implements AutoCloseable {
   /** Waits for the process to end and returns its exit status. */
   public int await(long seconds) throws IOException, InterruptedException {
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-      throw new IOException("process " + pid() + " did not end within " + seconds + " s");
+      throw new IOException("process " + pid() + " did not end within " + seconds + "s");
     }
     return process.exitValue();
   }

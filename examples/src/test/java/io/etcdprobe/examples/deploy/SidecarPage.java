@@ -85,7 +85,7 @@ final class SidecarPage implements AutoCloseable {
             Cause.DISK_STALL,
             Severity.CRITICAL,
             Instant.now(),
-            "fdatasync took 1.2 s",
+            "fdatasync took 1.2s",
             "",
             List.of(),
             "move the leader",

@@ -128,7 +128,7 @@ class PeersIT {
       }
     }
     new TreeMap<>(seconds)
-        .forEach((name, times) -> System.out.println(name + ": found after " + times + " s"));
+        .forEach((name, times) -> System.out.println(name + ": found after " + times + "s"));
 
     assertThat(played).isGreaterThanOrEqualTo(FEW.size());
     assertThat(wrong).isEmpty();
@@ -417,7 +417,7 @@ class PeersIT {
       complaints.add(
           "found after "
               + seconds
-              + " s, not within "
+              + "s, not within "
               + play.within.toSeconds()
               + " s: "
               + play.causes

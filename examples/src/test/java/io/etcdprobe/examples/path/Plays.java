@@ -78,7 +78,7 @@ final class Plays {
                 "^port 2379: nothing listens there, or a firewall refuses$"),
         Play.of("a firewall drops connections to the peer port of b")
             .rule(TO_B + "tcp dport 2380 drop")
-            .expect("a", "b", "ports", "fail", "^port 2380: no connection within 5 s")
+            .expect("a", "b", "ports", "fail", "^port 2380: no connection within 5s")
             .touching("integrity"),
         Play.of("nothing listens on b")
             .expect("a", "b", "probe", "inconclusive", "answers on b: .*nothing listens there")
@@ -99,9 +99,9 @@ final class Plays {
             .router("tc qdisc add dev toa root tbf rate 400mbit burst 256k latency 50ms")
             .expect("a", "b", "bandwidth", "warn", "there, [34]\\d(\\.\\d)? MB/s back")
             .expect("b", "a", "bandwidth", "warn", "^[34]\\d(\\.\\d)? MB/s there"),
-        relay("far away, 25 ms each way", 25_000, 0, "warn", "p50 5[0-9]"),
-        relay("too far away, 60 ms each way", 60_000, 0, "fail", "p50 12[0-9]"),
-        relay("jitter, 1 to 61 ms each way", 1_000, 60_000, "fail|warn", "p50 "),
+        relay("far away, 25ms each way", 25_000, 0, "warn", "p50 5[0-9]"),
+        relay("too far away, 60ms each way", 60_000, 0, "fail", "p50 12[0-9]"),
+        relay("jitter, 1 to 61ms each way", 1_000, 60_000, "fail|warn", "p50 "),
         overlay("an overlay that is well", 1450).expect("a", "b", "rtt", "pass", ""),
         overlay("an overlay whose MTU is the underlay's", 1500)
             .expect(

@@ -77,7 +77,7 @@ public final class LatencyPicture {
 
   /** Describes the picture for screen readers. */
   public String description() {
-    return ("Distribution of %s fdatasyncs: half within %s, 99 %% within %s, the longest %s; %s"
+    return ("Distribution of %s fdatasyncs: half within %s, 99%% within %s, the longest %s; %s"
             + " beyond H = %s, %s beyond (E-1)H = %s")
         .formatted(
             profile.count(),

@@ -174,7 +174,7 @@ public enum MetricCatalog {
   REDUCED_POLLING(
       "etcd_probe_reduced_polling",
       GAUGE,
-      "1 while polling is reduced because nothing was unusual for 30 s, else 0."),
+      "1 while polling is reduced because nothing was unusual for 30s, else 0."),
   LAST_JUDGEMENT(
       "etcd_probe_last_judgement_timestamp_seconds",
       GAUGE,
@@ -267,7 +267,7 @@ public enum MetricCatalog {
   SELF_LONGEST_DELAY(
       "etcd_probe_self_longest_delay_seconds",
       GAUGE,
-      "Longest wake-up delay of a sleeping thread in the last 15 s, seconds: a pause of etcd-probe"
+      "Longest wake-up delay of a sleeping thread in the last 15s, seconds: a pause of etcd-probe"
           + " or its machine."),
   SELF_GC_SECONDS(
       "etcd_probe_self_gc_seconds_total",

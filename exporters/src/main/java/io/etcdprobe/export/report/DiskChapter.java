@@ -90,7 +90,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
           case DIRECT -> "whole blocks with O_DIRECT and O_DSYNC, past the page cache";
         };
     return "For "
-        + Quantity.span(Duration.ofNanos(load.measuredNanos()))
+        + LatencyText.span(Duration.ofNanos(load.measuredNanos()))
         + ", etcd-probe wrote to this disk "
         + how
         + (load.pattern() == WritePattern.ETCD
@@ -103,7 +103,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
         + (burst == null || load.ratePerSecond() == null
             ? ""
             : " At the end it wrote back to back for "
-                + Quantity.span(Duration.ofNanos(burst.nanos()))
+                + LatencyText.span(Duration.ofNanos(burst.nanos()))
                 + ".")
         + (load.decided() ? " It ended when the verdict was certain." : "")
         + (load.interrupted() ? " Somebody ended it early." : "");
@@ -139,8 +139,8 @@ public record DiskChapter(DiskReport report) implements Chapter {
   /** What a bound is about, in the words of the pictures. */
   private static String name(Bound bound) {
     return switch (bound) {
-      case WAL_FSYNC_P99 -> "99 % of fdatasyncs take at most";
-      case BACKEND_COMMIT_P99 -> "99 % of database commits take at most";
+      case WAL_FSYNC_P99 -> "99% of fdatasyncs take at most";
+      case BACKEND_COMMIT_P99 -> "99% of database commits take at most";
       case SEQUENTIAL_IOPS -> "durable writes a second";
       case STALL -> "longest stall";
       case IO_ERROR -> "errors of the disk";
@@ -226,7 +226,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
   @Override
   public void write(Markdown text) {
     text.paragraph(workload());
-    text.table("", "judged", "measured (95 %)", "warns from", "fails from");
+    text.table("", "judged", "measured (95%)", "warns from", "fails from");
     for (Reason reason : report.verdict().reasons()) {
       row(text, reason);
     }

@@ -61,7 +61,7 @@ final class LimitStrip {
 
   private static String described(Decision decision, String unit) {
     return of(decision.measured(), unit)
-        + ", with 95 % between "
+        + ", with 95% between "
         + of(decision.low(), unit)
         + " and "
         + of(decision.high(), unit)

@@ -94,7 +94,7 @@ final class PercentilePicture {
       plot.across("grid", scale.y(nanos));
     }
     plot.across("base", BOTTOM);
-    plot.text("tick", new Spot(x(Math.log10(2), last), BOTTOM + 16), Anchor.MIDDLE, "50 %");
+    plot.text("tick", new Spot(x(Math.log10(2), last), BOTTOM + 16), Anchor.MIDDLE, "50%");
     int named = last > MOST_NAMED ? 2 : 1;
     for (int nines = 1; nines < last - 0.1; nines++) {
       double x = x(nines, last);
@@ -119,12 +119,12 @@ final class PercentilePicture {
         "name warning",
         new Spot(100, soft + LINE - 3),
         Anchor.END,
-        "warns from " + LatencyText.of(decision.limits().soft()) + " at 99 %");
+        "warns from " + LatencyText.of(decision.limits().soft()) + " at 99%");
     plot.text(
         "name critical",
         new Spot(100, hard - 4),
         Anchor.END,
-        "fails from " + LatencyText.of(decision.limits().hard()) + " at 99 %");
+        "fails from " + LatencyText.of(decision.limits().hard()) + " at 99%");
   }
 
   private static void curve(
@@ -155,9 +155,9 @@ final class PercentilePicture {
         + LatencyText.of(profile.quantileNanos(0.5))
         + (decision == null
             ? ""
-            : ", 99 % at most "
+            : ", 99% at most "
                 + LatencyText.of(decision.measured())
-                + " (95 %: "
+                + " (95%: "
                 + LimitStrip.of(decision.low(), "ns")
                 + " to "
                 + LimitStrip.of(decision.high(), "ns")

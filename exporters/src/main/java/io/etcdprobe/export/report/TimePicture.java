@@ -112,7 +112,7 @@ final class TimePicture {
     double pause = timeline.points().stream().mapToDouble(Point::hiccupNanos).max().orElse(0);
     lanes.add(
         pause == 0
-            ? new Lane("Pauses of the machine: none of 1 ms", 0, this::nothing)
+            ? new Lane("Pauses of the machine: none of 1ms", 0, this::nothing)
             : new Lane(
                 "Pauses of the machine, up to " + LatencyText.of(pause),
                 LOW_LANE,
@@ -144,7 +144,7 @@ final class TimePicture {
   }
 
   private String described() {
-    return Quantity.span(Duration.ofNanos((long) span))
+    return LatencyText.span(Duration.ofNanos((long) span))
         + " in "
         + timeline.points().size()
         + " points; "
@@ -170,7 +170,7 @@ final class TimePicture {
           "tick",
           new Spot(x, bottom + 14),
           seconds == 0 ? Anchor.START : x > 94 ? Anchor.END : Anchor.MIDDLE,
-          seconds == 0 ? "0" : Quantity.span(Duration.ofSeconds(seconds)));
+          seconds == 0 ? "0" : LatencyText.span(Duration.ofSeconds(seconds)));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.finding.WatchStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -14,10 +15,10 @@ import java.util.regex.Pattern;
 public record Page(Appendable out, Style style) {
 
   private static final int LABEL_COLUMNS = 15;
+  private static final int FOOTER_COLUMNS = 8;
 
   /** A line never ends between a number and its unit. */
-  private static final Pattern NUMBER_AND_UNIT =
-      Pattern.compile("(\\d) (%|[nµum]?s|min|h|d|[kMGTP]?B)(?![\\w/])");
+  private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d) ([kMGTP]?B)(?![\\w/])");
 
   /** Control characters old and new, changes of direction, halves of pairs, other line ends. */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
@@ -37,6 +38,50 @@ public record Page(Appendable out, Style style) {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
+  }
+
+  /** Writes the first line of a result: the status word, then the subject and the reason. */
+  public void verdict(WatchStatus status, String reason) {
+    String word = status.name();
+    begun(style.status(status, word), word.length(), "  " + reason);
+  }
+
+  /**
+   * Writes a labeled part of a result's footer, such as {@code Impact} or {@code Next}. Commands in
+   * backticks get lines of their own, so that they can be pasted.
+   */
+  public void footer(String label, String text) {
+    String margin = style.heading(label) + " ".repeat(Math.max(1, FOOTER_COLUMNS - label.length()));
+    int width = style.width() - FOOTER_COLUMNS;
+    String[] parts = text.split("`", -1);
+    for (int i = 0; i < parts.length; i++) {
+      boolean command = i % 2 == 1;
+      String part =
+          command || i == 0 ? parts[i].strip() : parts[i].replaceFirst("^[.,;]?\\s*", "").strip();
+      if (part.isEmpty()) {
+        continue;
+      }
+      for (String line : command ? command(part, width) : wrap(clean(part), width)) {
+        raw(margin + line);
+        margin = " ".repeat(FOOTER_COLUMNS);
+      }
+    }
+  }
+
+  /** Continues a long command with backslashes. A word is never broken, even if it does not fit. */
+  private List<String> command(String command, int width) {
+    List<String> lines = new ArrayList<>();
+    String line = " ";
+    for (String word : style.plain(printable(command)).split(" ", -1)) {
+      boolean quoted = line.chars().filter(character -> character == '\'').count() % 2 == 1;
+      if (!line.isBlank() && !quoted && TextWidth.of(line + " " + word + " \\") > width) {
+        lines.add(line + " \\");
+        line = "   ";
+      }
+      line += " " + word;
+    }
+    lines.add(line);
+    return lines;
   }
 
   /** Running text from the left edge. */

@@ -3,7 +3,6 @@ package io.etcdprobe.export.text;
 import io.etcdprobe.core.common.latency.LatencyText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.Duration;
 import java.util.Locale;
 
 /** Numbers for people, the same in every language setting. */
@@ -35,7 +34,7 @@ public final class Quantity {
     double percent = 100 * ratio;
     String form = percent >= 9.995 ? "%.1f" : "%.2f";
     String digits = String.format(Locale.ROOT, form, percent);
-    return (digits.matches("0\\.0+") ? "0" : digits) + " %";
+    return (digits.matches("0\\.0+") ? "0" : digits) + "%";
   }
 
   /** A rate per second with as many digits as it needs, but no more than three after the point. */
@@ -46,24 +45,6 @@ public final class Quantity {
             .setScale(3, RoundingMode.HALF_UP)
             .stripTrailingZeros()
             .toPlainString();
-  }
-
-  /** {@code 42 s}, {@code 1 h 2 min}, {@code 3 d 2 h}: two units at most; 0 s if negative. */
-  public static String span(Duration duration) {
-    long seconds = Math.max(0, duration.toSeconds());
-    if (seconds < 60) {
-      return seconds + " s";
-    }
-    if (seconds < 3600) {
-      return pair(seconds / 60, "min", seconds % 60, "s");
-    }
-    return seconds < 86_400
-        ? pair(seconds / 3600, "h", seconds % 3600 / 60, "min")
-        : pair(seconds / 86_400, "d", seconds % 86_400 / 3600, "h");
-  }
-
-  private static String pair(long large, String largeUnit, long small, String smallUnit) {
-    return large + " " + largeUnit + (small == 0 ? "" : " " + small + " " + smallUnit);
   }
 
   /** Events per day: {@code 0}, {@code <0.01}, {@code 3.2}, {@code >9999}; - if unknown. */

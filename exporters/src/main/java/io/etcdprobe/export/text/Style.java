@@ -11,8 +11,14 @@ import io.etcdprobe.core.finding.WatchStatus;
  * @param colour whether ANSI colours may be used
  * @param unicode whether the reader's character set has µ and block characters
  * @param width columns, 40 or more
+ * @param verbose whether to print statistics, sources and methods too ({@code -v})
  */
-public record Style(boolean colour, boolean unicode, int width) {
+public record Style(boolean colour, boolean unicode, int width, boolean verbose) {
+
+  /** Creates the style of the default, short output. */
+  public Style(boolean colour, boolean unicode, int width) {
+    this(colour, unicode, width, false);
+  }
 
   /**
    * @throws IllegalArgumentException if the width is below 40

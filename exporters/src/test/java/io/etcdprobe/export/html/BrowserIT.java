@@ -29,7 +29,7 @@ class BrowserIT {
       Chromium.Shown shown = Chromium.show(Listeners.url(listener, "/"), directory);
 
       assertThat(shown.document())
-          .contains("Critical", "disk stalls", "What to do:", "1.02 s", "(E-1)H 900 ms")
+          .contains("Critical", "disk stalls", "What to do:", "1.02s", "(E-1)H 900ms")
           .contains("class=\"bar risk\"");
       assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
     }

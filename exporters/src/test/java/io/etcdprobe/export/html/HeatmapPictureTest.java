@@ -42,14 +42,14 @@ class HeatmapPictureTest {
             <section aria-labelledby="heatmap">
             <h2 id="heatmap">fdatasync, last hour</h2>
             <div class="card">
-            <p>Since 12:05 UTC, fdatasyncs took up to 1 s, in each of 2 measured intervals of 5 \
+            <p>Since 12:05 UTC, fdatasyncs took up to 1s, in each of 2 measured intervals of 5 \
             min.</p>
             <figure class="heatmap">
             <svg class="plot" width="100%" height="126" role="img" aria-labelledby="heatmap-title \
             heatmap-words">
             <title id="heatmap-title">fdatasync, last hour</title>
             <desc id="heatmap-words">From 11:55 to 12:51 UTC. Since 12:05 UTC, fdatasyncs took up \
-            to 1 s, in each of 2 measured intervals of 5 min.</desc>
+            to 1s, in each of 2 measured intervals of 5m.</desc>
             <rect class="gap" x="0%" y="22" width="8.33%" height="84">
             </rect>
             <rect class="gap" x="25%" y="22" width="66.67%" height="84">
@@ -65,11 +65,11 @@ class HeatmapPictureTest {
             </svg>
             <line class="limit warning" x1="0%" y1="82.99" x2="100%" y2="82.99">
             </line>
-            <text class="name warning" x="0%" y="86.99" dx="-4" text-anchor="end">100 ms</text>
+            <text class="name warning" x="0%" y="86.99" dx="-4" text-anchor="end">100ms</text>
             <text class="name warning" x="0%" y="79.99" dx="4" text-anchor="start">H</text>
             <line class="limit critical" x1="0%" y1="38.61" x2="100%" y2="38.61">
             </line>
-            <text class="name critical" x="0%" y="42.61" dx="-4" text-anchor="end">900 ms</text>
+            <text class="name critical" x="0%" y="42.61" dx="-4" text-anchor="end">900ms</text>
             <text class="name critical" x="0%" y="35.61" dx="4" text-anchor="start">(E-1)H</text>
             <line class="base" x1="0%" y1="106" x2="100%" y2="106">
             </line>
@@ -96,13 +96,13 @@ class HeatmapPictureTest {
             <i class="s2">
             </i>
             <i class="s3">
-            </i> Share of the fdatasyncs of 5 min: below 1 %, 10 %, 50 %, and above</li>
+            </i> Share of the fdatasyncs of 5m: below 1%, 10%, 50%, and above</li>
             <li>
             <i class="late">
-            </i> Longer than the heartbeat interval H, 100 ms: a heartbeat can be late</li>
+            </i> Longer than the heartbeat interval H, 100ms: a heartbeat can be late</li>
             <li>
             <i class="risk">
-            </i> Longer than (E-1)H, 900 ms: a leader can be lost</li>
+            </i> Longer than (E-1)H, 900ms: a leader can be lost</li>
             <li>
             <i class="gap">
             </i> Nothing measured</li>

@@ -90,7 +90,7 @@ class StatusPageTest {
     String stale = render(SidecarReports.healthy(), 75);
 
     assertThat(fresh).doesNotContain("last judgement");
-    assertThat(stale).contains("The last judgement is 1 min 15 s old.");
+    assertThat(stale).contains("The last judgement is 1m15s old.");
   }
 
   @Test

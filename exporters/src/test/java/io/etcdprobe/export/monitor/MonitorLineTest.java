@@ -154,7 +154,7 @@ class MonitorLineTest {
   void shouldGiveTheLimitsOfADiskWithItsFigures() {
     String line = plugin(CheckResult.of(Reports.stalling()));
 
-    assertThat(line).startsWith("CRITICAL: 2 stalls, the longest 2 s in fdatasync of the WAL");
+    assertThat(line).startsWith("CRITICAL: 2 stalls, the longest 2s in fdatasync of the WAL");
     assertThat(figures(line))
         .containsEntry("longest_stall", "2s;0.1;0.9")
         .containsEntry("fsync_p99", "0.0800s;0.01;0.05".replace("0.0800", value(line)))

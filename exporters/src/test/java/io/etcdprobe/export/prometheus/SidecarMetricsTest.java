@@ -178,7 +178,7 @@ class SidecarMetricsTest {
     assertThat(scrape.value("etcd_probe_heartbeat_interval_seconds")).isEqualTo(0.3);
     assertThat(scrape.value("etcd_probe_election_timeout_seconds")).isEqualTo(3);
     assertThat(scrape.value("etcd_probe_disk_stalls_total{beyond=\"heartbeat\",origin=\"disk\",}"))
-        .as("250 ms is a stall by the first timing only")
+        .as("250ms is a stall by the first timing only")
         .isEqualTo(1);
   }
 

@@ -59,13 +59,13 @@ class ExplainChapterTest {
   @Test
   void shouldNameBothCausesInMarkdown() throws Exception {
     assertThat(Results.report(Results.of(Explanations.undecided())).markdown())
-        .contains("m1, disk stalls or CPU starved (85 %)");
+        .contains("m1, disk stalls or CPU starved (85%)");
   }
 
   @Test
   void shouldNameWhatSlowRequestsRead() throws Exception {
     Report report = Results.report(Results.of(Explanations.overloaded()));
-    String lists = "up to 3.2 s: 62 lists of pods/* (4100 keys, 31 MB on average)";
+    String lists = "up to 3.2s: 62 lists of pods/* (4100 keys, 31 MB on average)";
 
     assertThat(report.html()).contains(lists);
     assertThat(report.markdown().replace("\\", "")).contains(lists);
@@ -88,6 +88,6 @@ class ExplainChapterTest {
 
     String page = page(List.of(incident));
 
-    assertThat(page).contains("m1, CPU starved (30 %)").doesNotContain("m1, disk stalls (60 %)");
+    assertThat(page).contains("m1, CPU starved (30%)").doesNotContain("m1, disk stalls (60%)");
   }
 }

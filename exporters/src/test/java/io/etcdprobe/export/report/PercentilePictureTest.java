@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PercentilePictureTest {
 
   @ParameterizedTest
-  @CsvSource({"3, 0 %", "30, 90 %", "300, 99 %", "590, 99.4 %", "3000, 99.9 %", "9000, 99.96 %"})
+  @CsvSource({"3, 0%", "30, 90%", "300, 99%", "590, 99.4%", "3000, 99.9%", "9000, 99.96%"})
   void shouldCarryAPercentileThatThreeSamplesExceed(long samples, String last) {
     assertThat(PercentilePicture.percentile(PercentilePicture.nines(samples))).isEqualTo(last);
   }

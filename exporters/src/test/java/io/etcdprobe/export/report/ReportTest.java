@@ -107,7 +107,7 @@ class ReportTest {
     Report report = Results.report(Results.of(Explanations.stalledLeader()));
 
     assertThat(text(report.html()))
-        .contains("m1 caused it: disk stalls", "m1, 97 % sure", "slow fdatasyncs", "m1.log:118004");
+        .contains("m1 caused it: disk stalls", "m1, 97% sure", "slow fdatasyncs", "m1.log:118004");
     assertThat(report.markdown()).contains("m1 caused it: disk stalls", "`m1.log:118004`");
   }
 
@@ -116,21 +116,21 @@ class ReportTest {
     Report report = Results.report(Results.of(Heatmaps.day()));
 
     assertThat(text(report.html()))
-        .contains("Slow: fdatasync of m1", "fdatasync, last 24 hours", "about every 60 min");
+        .contains("Slow: fdatasync of m1", "fdatasync, last 24 hours", "about every 60m");
     assertThat(report.markdown())
         .isEqualTo(
             """
             ### \u2715 Slow: fdatasync of `m1`
 
-            **Since 13:30 UTC, fdatasyncs took up to 1.39 s, about every 60 min**
+            **Since 13:30 UTC, fdatasyncs took up to 1.39s, about every 60m**
 
             | From | Longest fdatasync | fdatasyncs |
             | --- | --- | --- |
-            | 2026-01-02T02:30:00Z | 1.39 s | 60 |
-            | 2026-01-01T16:30:00Z | 1.38 s | 60 |
-            | 2026-01-01T17:30:00Z | 1.38 s | 60 |
-            | 2026-01-01T21:30:00Z | 1.35 s | 60 |
-            | 2026-01-02T00:30:00Z | 1.32 s | 60 |
+            | 2026-01-02T02:30:00Z | 1.39s | 60 |
+            | 2026-01-01T16:30:00Z | 1.38s | 60 |
+            | 2026-01-01T17:30:00Z | 1.38s | 60 |
+            | 2026-01-01T21:30:00Z | 1.35s | 60 |
+            | 2026-01-02T00:30:00Z | 1.32s | 60 |
 
             - m3: member down at 09:10
             - m1: disk stalls at 13:31, 14:31, 15:31, 16:31 and 10 more times
@@ -198,8 +198,8 @@ class ReportTest {
   void shouldShowNoFiguresWhereNothingWasMeasured() throws Exception {
     Report report = Results.report(Results.of(Reports.empty()));
 
-    assertThat(text(report.html())).contains("none was measured").doesNotContain("0 ns");
-    assertThat(report.markdown()).contains("none was measured").doesNotContain("0 ns");
+    assertThat(text(report.html())).contains("none was measured").doesNotContain("0s");
+    assertThat(report.markdown()).contains("none was measured").doesNotContain("0s");
   }
 
   @Test
@@ -256,7 +256,7 @@ class ReportTest {
 
     assertThat(text.lines()).hasSizeLessThan(35);
     assertThat(text)
-        .contains("### \u2715 Fail: disk under `/var/lib/etcd`", "| longest stall | 2 s |");
+        .contains("### \u2715 Fail: disk under `/var/lib/etcd`", "| longest stall | 2s |");
   }
 
   @Test

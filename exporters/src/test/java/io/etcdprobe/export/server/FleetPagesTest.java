@@ -77,7 +77,7 @@ class FleetPagesTest {
   @Test
   void shouldNameWhoDisturbsAMember() throws Exception {
     FleetReport report = FleetReports.disturbed();
-    String user = "tar (backup.service) wrote 31 MB/s to the same device, 94 % of all";
+    String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of all";
 
     assertThat(new FleetPage(report, "", FleetReports.NOW).render()).contains("while " + user);
     assertThat(new FleetPage(report, "backup.service", FleetReports.NOW).render()).contains(user);
@@ -104,7 +104,7 @@ class FleetPagesTest {
   @Test
   void shouldShowOneCluster() throws Exception {
     assertThat(Listeners.get(listener, "/cluster?name=c1").body())
-        .contains("an fdatasync took 1.2 s")
+        .contains("an fdatasync took 1.2s")
         .contains("http://m3.c1:2379")
         .contains("fdatasync, last 24 hours", "from the metrics of all members");
     assertThat(Listeners.get(listener, "/cluster?name=c2").body()).contains("Not judged yet.");

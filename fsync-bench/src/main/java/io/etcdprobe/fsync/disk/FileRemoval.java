@@ -70,6 +70,6 @@ final class FileRemoval {
     return workspace
         + " is left, because the disk has not removed it in "
         + TIMEOUT.toSeconds()
-        + " s; the next run there removes it";
+        + "s; the next run there removes it";
   }
 }

@@ -181,7 +181,7 @@ final class ReportBuilder {
               "cpu-contention",
               "for up to "
                   + Math.round(100 * throttled)
-                  + " % of the time etcd-probe stood still, as its control group had no processor"
+                  + "% of the time etcd-probe stood still, as its control group had no processor"
                   + " time left: this limit, not the disk, caused part of these latencies",
               false));
     } else if (runDelayNanos > CPU_SHARE * busy) {

@@ -108,8 +108,8 @@ class DiskSamplerTest {
     DiskProbeReport report = sampling.report();
     assertThat(report.state()).isEqualTo(ProbeState.BACKING_OFF);
     assertThat(report.reason())
-        .startsWith("fdatasync of the WAL took 300 ms at 2026-01-01T00:00:0")
-        .endsWith("one sample every 2 s until it is quick again");
+        .startsWith("fdatasync of the WAL took 300ms at 2026-01-01T00:00:0")
+        .endsWith("one sample every 2s until it is quick again");
     assertThat(report.lastStalls())
         .singleElement()
         .satisfies(stall -> {
@@ -145,7 +145,7 @@ class DiskSamplerTest {
         .singleElement()
         .satisfies(hanging -> {
           assertThat(hanging.state()).isEqualTo(ProbeState.BACKING_OFF);
-          assertThat(hanging.reason()).isEqualTo("the disk has not answered for 30 s");
+          assertThat(hanging.reason()).isEqualTo("the disk has not answered for 30s");
           assertThat(hanging.underWayNanos()).isBetween(30 * SECOND, 31 * SECOND);
           assertThat(hanging.samples()).isEqualTo(3);
           assertThat(hanging.skipped()).isBetween(28L, 30L);
@@ -171,7 +171,7 @@ class DiskSamplerTest {
           assertThat(stall.nanos()).isEqualTo(40 * SECOND);
         });
     assertThat(sampling.report().reason())
-        .startsWith("the file system took 40 s for the probe's own file");
+        .startsWith("the file system took 40s for the probe's own file");
   }
 
   @Test

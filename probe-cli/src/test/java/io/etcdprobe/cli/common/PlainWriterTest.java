@@ -16,7 +16,7 @@ class PlainWriterTest {
 
   @Test
   void shouldWriteAnyTextInTheCharset() throws IOException {
-    String text = "time=1 µs ▁😀 end\n";
+    String text = "time=1µs ▁😀 end\n";
     PlainWriter writer = new PlainWriter(out, UTF_8);
 
     writer.append(text).append(new StringBuilder(text));

@@ -43,7 +43,7 @@ class HangingDiskIT {
         .containsExactly(
             "etcd-probe: "
                 + workspace
-                + " is left, because the disk has not removed it in 5 s; the next run there removes"
+                + " is left, because the disk has not removed it in 5s; the next run there removes"
                 + " it");
   }
 

@@ -78,7 +78,7 @@ class InjectedFaultsIT {
     // own, and may fail for them.
     assertThat(result.text())
         .containsPattern(
-            "(?s)stalls over 100 ms: \\d+(.* 3\\d\\d ms in .*, the disk's, beyond 2H){4}");
+            "(?s)stalls over 100ms: \\d+(.* 3\\d\\d ms in .*, the disk's, beyond 2H){4}");
     assertThat(result.text()).contains("a leader's heartbeats are late");
     assertThat(result.status()).isEqualTo(result.text().contains(" FAIL: ") ? 2 : 1);
   }
@@ -97,7 +97,7 @@ class InjectedFaultsIT {
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
     assertThat(result.text())
-        .contains("within the heartbeat interval of 2 s, but beyond the limit of 200 ms");
+        .contains("within the heartbeat interval of 2s, but beyond the limit of 200ms");
   }
 
   @ResourceLock(Concurrent.MACHINE)
@@ -118,7 +118,7 @@ class InjectedFaultsIT {
     Result result = strace("fdatasync:delay_enter=200000").await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
-    assertThat(result.text()).contains("beyond 50 ms", "; certain after ");
+    assertThat(result.text()).contains("beyond 50ms", "; certain after ");
     assertThat(directory).isEmptyDirectory();
   }
 

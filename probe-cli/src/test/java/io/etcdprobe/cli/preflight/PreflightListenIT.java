@@ -33,8 +33,7 @@ class PreflightListenIT {
     String[] listen = {"preflight", "listen", "--listen=127.0.0.1:0", "--token-file=" + token};
     ProbeProcess asked = ProbeProcess.start(scratch, List.of(), listen);
     asked.until(
-        "it listens",
-        () -> asked.said().contains("(TCP and UDP); ends 15 min after the last call"));
+        "it listens", () -> asked.said().contains("(TCP and UDP); ends 15m after the last call"));
     Matcher port = Pattern.compile("listening on (\\d+)").matcher(asked.said());
     assertThat(port.find()).isTrue();
     try (Socket stranger =

@@ -23,7 +23,7 @@ class ReportCommandTest {
       quoteCharacter = '\0',
       value = {
         "|it is empty",
-        "fdatasync: 1 ms|it is not JSON",
+        "fdatasync: 1ms|it is not JSON",
         "[1, 2]|it holds no JSON object",
         "{\"schema\": \"etcd-probe/disk/v1\", \"tool\": {\"na|it ends in the middle: it was cut",
         "{\"fio version\": \"fio-3.36\"}|it is no result of etcd-probe; give a file that",

@@ -118,7 +118,7 @@ public final class DiskJudge {
         reason.text()
             + "; but for up to "
             + Math.round(100 * part)
-            + " % of the time etcd-probe stood still, as its control group had no processor time"
+            + "% of the time etcd-probe stood still, as its control group had no processor time"
             + " left: raise that limit (cpu.max, a container's CPU limit) and measure again",
         new Reason.Decision(
             decision.measured(), decision.ci95(), decision.limits(), 0, decision.samples(), 0));

@@ -53,7 +53,7 @@ public record FileSystemState(
           new TargetWarning(
               "btrfs-discard",
               "btrfs is mounted with discard: after somebody deleted a file of 10 GB, an fdatasync"
-                  + " hung for 15 to 30 s; remount it with discard=async, which took 0.12 s at"
+                  + " hung for 15 to 30s; remount it with discard=async, which took 0.12s at"
                   + " most",
               true));
     }

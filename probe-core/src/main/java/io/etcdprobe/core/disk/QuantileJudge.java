@@ -141,12 +141,7 @@ final class QuantileJudge {
       return what + ": none was measured; run longer";
     }
     String measured =
-        what
-            + " p99 is "
-            + LatencyText.of(decision.measured())
-            + " (95 %: "
-            + range(decision)
-            + ")";
+        what + " p99 is " + LatencyText.of(decision.measured()) + " (95%: " + range(decision) + ")";
     String soft = LatencyText.of(decision.limits().soft());
     return switch (status) {
       case PASS -> measured + ", within " + soft;

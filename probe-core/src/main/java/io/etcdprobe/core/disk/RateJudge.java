@@ -88,7 +88,7 @@ final class RateJudge {
       Status status, Reason.Decision decision, SequentialIops rate, long heartbeatNanos) {
     String measured =
         count(decision.measured())
-            + " durable sequential writes per second (95 %: "
+            + " durable sequential writes per second (95%: "
             + count(decision.low())
             + " to "
             + (Double.isInfinite(decision.high()) ? "unknown" : count(decision.high()))

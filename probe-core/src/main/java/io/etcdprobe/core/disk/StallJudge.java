@@ -91,7 +91,7 @@ final class StallJudge {
           + LatencyText.of(timing.leadershipAtRiskNanos())
           + ", a leader can lose its leadership ("
           + Math.round(100 * ElectionLaw.leadershipLossProbability(nanos, timing, members))
-          + " % with "
+          + "% with "
           + IN_WORDS[members]
           + " members)";
     }
@@ -126,7 +126,7 @@ final class StallJudge {
             : "the heartbeat interval of " + LatencyText.of(timing.heartbeatNanos()))
         + " in "
         + LatencyText.of(evidence.measuredNanos())
-        + " (95 %: fewer than one in "
+        + " (95%: fewer than one in "
         + LatencyText.of(evidence.measuredNanos() / PoissonRate.upperLimit(0, CONFIDENCE))
         + ")";
   }

@@ -63,7 +63,7 @@ public record PathCheck(
 
   /** A share, 0 to 1, as text in percent. */
   static String percent(double share) {
-    return LatencyText.significant(share * 100) + " %";
+    return LatencyText.significant(share * 100) + "%";
   }
 
   /** The same check, excluded by the user. */

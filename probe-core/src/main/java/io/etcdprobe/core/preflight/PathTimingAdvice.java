@@ -93,7 +93,7 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
       return new PathTimingAdvice(
           null,
           true,
-          reason + ", which is more than etcd's longest election timeout of 50 s allows");
+          reason + ", which is more than etcd's longest election timeout of 50s allows");
     }
     ElectionTiming advised =
         new ElectionTiming(

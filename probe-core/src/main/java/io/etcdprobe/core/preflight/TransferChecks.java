@@ -109,7 +109,7 @@ final class TransferChecks {
         return PathCheck.of(
             Name.BANDWIDTH,
             FAIL,
-            way.name() + ": a request of 1.5 MB did not get through within 5 s",
+            way.name() + ": a request of 1.5 MB did not get through within 5s",
             "find what slows this way down: a narrow link, loss, or a card that drops large"
                 + " segments (ethtool -K)"
                 + (way.mtu().kind() == PathMtu.Kind.UNKNOWN

@@ -154,7 +154,7 @@ class StopJudgeTest {
 
   @Test
   void refusesIfANeededSurvivorIsTooSlow() {
-    Impairment severe = new Impairment("an fdatasync took 1.2 s", true);
+    Impairment severe = new Impairment("an fdatasync took 1.2s", true);
     ClusterAvailability three = change(healthy(3), "m3", "impairment", severe);
 
     assertThat(judge(three, "m2", "restart"))

@@ -38,8 +38,8 @@ class DiskJudgeTest {
     assertThat(verdict.confidence()).isBetween(0.95, 1.0);
     assertThat(verdict.summary())
         .isEqualTo(
-            "etcd will see an fdatasync p99 of 500 µs here, 20 times below the bound of 10 ms, and"
-                + " it was not stalled once in 60 s");
+            "etcd will see an fdatasync p99 of 500µs here, 20 times below the bound of 10ms, and"
+                + " it was not stalled once in 60s");
   }
 
   @ParameterizedTest
@@ -82,10 +82,10 @@ class DiskJudgeTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "150|beyond H = 100 ms, a leader's heartbeats can be late",
-        "250|beyond 2H = 200 ms, a leader's heartbeats are late",
-        "1200|beyond (E-1)H = 900 ms, a leader can lose its leadership (44 % with three members)",
-        "2000|beyond (2E-1)H = 1.9 s, a leader loses its leadership"
+        "150|beyond H = 100ms, a leader's heartbeats can be late",
+        "250|beyond 2H = 200ms, a leader's heartbeats are late",
+        "1200|beyond (E-1)H = 900ms, a leader can lose its leadership (44% with three members)",
+        "2000|beyond (2E-1)H = 1.9s, a leader loses its leadership"
       })
   void shouldSayWhatAStallDoesToALeader(int millis, String meaning) {
     assertThat(
@@ -102,9 +102,9 @@ class DiskJudgeTest {
 
     assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(verdict.summary())
-        .startsWith("fdatasync p99 is 80 ms")
+        .startsWith("fdatasync p99 is 80ms")
         .endsWith(
-            "beyond 50 ms; but for up to 41 % of the time etcd-probe stood still, as its control"
+            "beyond 50ms; but for up to 41% of the time etcd-probe stood still, as its control"
                 + " group had no processor time left: raise that limit (cpu.max, a container's CPU"
                 + " limit) and measure again");
     assertThat(judge(slow.throttled(0.009)).status()).isEqualTo(Status.FAIL);
@@ -134,7 +134,7 @@ class DiskJudgeTest {
     Reason reason = reason(verdict, Bound.STALL);
 
     assertThat(verdict.summary())
-        .endsWith("and no stall of the disk or the host reached the limit of 100 ms in 60 s");
+        .endsWith("and no stall of the disk or the host reached the limit of 100ms in 60s");
     assertThat(reason.status()).isEqualTo(Status.PASS);
     assertThat(reason.text()).contains("1 more of this process's own");
   }
@@ -250,7 +250,7 @@ class DiskJudgeTest {
     Verdict verdict =
         judge(new Evidence().fsync(9000, 80 * MILLI).stall(2000 * MILLI, StallOrigin.DISK));
 
-    assertThat(verdict.summary()).startsWith("one stall of 2 s").endsWith(", and 1 more");
+    assertThat(verdict.summary()).startsWith("one stall of 2s").endsWith(", and 1 more");
   }
 
   @Test
@@ -298,7 +298,7 @@ class DiskJudgeTest {
     assertThat(reason.status()).isEqualTo(Status.WARN);
     assertThat(reason.text())
         .startsWith("300 durable sequential writes per second")
-        .endsWith("3000 per second in the first 3 s, as where a disk lets bursts through");
+        .endsWith("3000 per second in the first 3s, as where a disk lets bursts through");
   }
 
   @Test

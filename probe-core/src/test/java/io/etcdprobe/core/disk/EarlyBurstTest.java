@@ -237,7 +237,7 @@ class EarlyBurstTest {
 
     assertThat(judgedByFew(commits))
         .extracting(Reason::text)
-        .contains("bbolt commit p99 is 2 ms (95 %: 2 ms to 16 ms), within 25 ms");
+        .contains("bbolt commit p99 is 2ms (95%: 2ms to 16ms), within 25ms");
   }
 
   /** A commit may end between the last look and the end of the run. */

@@ -70,7 +70,7 @@ class PathJudgeTest {
     PathCheck bandwidth = check(path, Name.BANDWIDTH);
     assertThat(bandwidth.status()).isEqualTo(Status.FAIL);
     assertThat(bandwidth.reason())
-        .isEqualTo("a to b: a request of 1.5 MB did not get through within 5 s");
+        .isEqualTo("a to b: a request of 1.5 MB did not get through within 5s");
     assertThat(bandwidth.advice()).doesNotContain("MTU");
   }
 
@@ -91,7 +91,7 @@ class PathJudgeTest {
     path.udp = Traces.udp(3000, k -> k >= 1000 && k < 1050, k -> false);
 
     assertThat(check(path, Name.LOSS).status()).as("one event").isEqualTo(Status.WARN);
-    assertThat(check(path, Name.BURST).status()).as("500 ms").isEqualTo(Status.WARN);
+    assertThat(check(path, Name.BURST).status()).as("500ms").isEqualTo(Status.WARN);
   }
 
   @Test
@@ -111,12 +111,12 @@ class PathJudgeTest {
 
     path.udp = Traces.udp(3000, k -> k % 30 == 0, k -> false);
     assertThat(check(path, Name.LOSS).status()).as("100 of 3000").isEqualTo(Status.FAIL);
-    assertThat(check(path, Name.LOSS).reason()).contains("a to b: 100 of 3000 lost, 3.33 %");
+    assertThat(check(path, Name.LOSS).reason()).contains("a to b: 100 of 3000 lost, 3.33%");
 
     path.udp = Traces.whole(100);
     PathCheck few = check(path, Name.LOSS);
-    assertThat(few.status()).as("0 of 100 may be 3 %%").isEqualTo(Status.INCONCLUSIVE);
-    assertThat(few.reason()).contains("0 of 100 lost, at most 2.95 %");
+    assertThat(few.status()).as("0 of 100 may be 3%%").isEqualTo(Status.INCONCLUSIVE);
+    assertThat(few.reason()).contains("0 of 100 lost, at most 2.95%");
   }
 
   @Test
@@ -126,7 +126,7 @@ class PathJudgeTest {
 
     PathCheck burst = check(path, Name.BURST);
     assertThat(burst.status()).isEqualTo(Status.FAIL);
-    assertThat(burst.reason()).isEqualTo("b to a: everything was lost for 610 ms");
+    assertThat(burst.reason()).isEqualTo("b to a: everything was lost for 610ms");
   }
 
   @Test
@@ -145,7 +145,7 @@ class PathJudgeTest {
     assertThat(check(path, Name.BURST).status()).as("lost is lost").isEqualTo(Status.FAIL);
     assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(check(path, Name.STREAM).reason())
-        .contains("etcd-probe itself woke up to 650 ms late");
+        .contains("etcd-probe itself woke up to 650ms late");
   }
 
   @Test
@@ -153,12 +153,12 @@ class PathJudgeTest {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
 
-    assertThat(check(path, Name.RTT).status()).as("2 %% of 80 ms").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.RTT).status()).as("2%% of 80ms").isEqualTo(Status.FAIL);
     path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
     PathCheck ours = check(path, Name.RTT);
     assertThat(ours.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(ours.reason()).contains("etcd-probe itself woke up to 100 ms late");
-    assertThat(check(path, Name.HOST).reason()).contains("a: work waited for a processor 90 %");
+    assertThat(ours.reason()).contains("etcd-probe itself woke up to 100ms late");
+    assertThat(check(path, Name.HOST).reason()).contains("a: work waited for a processor 90%");
   }
 
   @Test
@@ -190,7 +190,7 @@ class PathJudgeTest {
 
     assertThat(check(path, Name.RTT).status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(check(path, Name.RTT).reason()).endsWith("where work waits for a processor");
-    assertThat(check(path, Name.HOST).reason()).startsWith("b: work waited for a processor 90 %");
+    assertThat(check(path, Name.HOST).reason()).startsWith("b: work waited for a processor 90%");
   }
 
   @Test
@@ -234,7 +234,7 @@ class PathJudgeTest {
     PathCheck clock = check(path, Name.CLOCK);
 
     // The two ways of the trace differ by 20 µs, of which half is taken for the clock's.
-    assertThat(clock.reason()).isEqualTo("the other clock is 10 µs behind (± 50 µs)");
+    assertThat(clock.reason()).isEqualTo("the other clock is 10µs behind (± 50µs)");
     UdpTrace whole = path.udp;
     path.udp =
         new UdpTrace(
@@ -251,7 +251,7 @@ class PathJudgeTest {
             0,
             -91_000_000_000L);
     assertThat(check(path, Name.CLOCK).status()).isEqualTo(Status.WARN);
-    assertThat(check(path, Name.CLOCK).reason()).startsWith("the other clock is 90 s behind");
+    assertThat(check(path, Name.CLOCK).reason()).startsWith("the other clock is 90s behind");
   }
 
   @Test
@@ -272,7 +272,7 @@ class PathJudgeTest {
     PathCheck bandwidth = check(path, Name.BANDWIDTH);
     assertThat(bandwidth.status()).isEqualTo(Status.WARN);
     assertThat(bandwidth.reason())
-        .contains("12.5 MB/s there", "a snapshot of 2 GiB takes 2.86 min", "8 GiB takes 11.5 min");
+        .contains("12.5 MB/s there", "a snapshot of 2 GiB takes 2m52s", "8 GiB takes 11m30s");
   }
 
   @Test
@@ -303,7 +303,7 @@ class PathJudgeTest {
     }
     PathCheck rtt = check(path, Name.RTT);
     assertThat(rtt.status()).as("100 answers are too few").isEqualTo(Status.INCONCLUSIVE);
-    assertThat(rtt.reason()).startsWith("over TCP: p50 100 µs, p99 100 µs, max 100 µs");
+    assertThat(rtt.reason()).startsWith("over TCP: p50 100µs, p99 100µs, max 100µs");
     assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.FAIL);
     assertThat(PathTimingAdvice.of(List.of(path.measured()), List.of(), ElectionTiming.DEFAULT))
         .extracting(PathTimingAdvice::changes)
@@ -321,6 +321,6 @@ class PathJudgeTest {
     }
     assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.PASS);
     assertThat(check(path, Name.RTT).status()).isEqualTo(Status.PASS);
-    assertThat(check(path, Name.RTT).reason()).startsWith("over TCP: p50 100 µs");
+    assertThat(check(path, Name.RTT).reason()).startsWith("over TCP: p50 100µs");
   }
 }

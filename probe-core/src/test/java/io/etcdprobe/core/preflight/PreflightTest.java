@@ -49,7 +49,7 @@ class PreflightTest {
     assertThat(report.advice().changes()).isTrue();
     assertThat(report.advice().timing())
         .isEqualTo(new ElectionTiming(Duration.ofMillis(200), Duration.ofSeconds(2)));
-    assertThat(report.advice().reason()).contains("from a to b is 130 ms");
+    assertThat(report.advice().reason()).contains("from a to b is 130ms");
   }
 
   @Test
@@ -77,7 +77,7 @@ class PreflightTest {
     assertThat(DiskNeed.of("d", StallForecaster.of(quiet, TIMING, 3), quick).timing())
         .isEqualTo(quick);
     assertThat(DiskNeed.of("d", StallForecaster.of(stalling, TIMING, 3), quick).timing())
-        .as("twice 400 ms is more than a leader may stand still with the quick times")
+        .as("twice 400ms is more than a leader may stand still with the quick times")
         .isEqualTo(TIMING);
   }
 
@@ -86,7 +86,7 @@ class PreflightTest {
     PreflightReport report = report(preflight(), slow(4_000 * MILLI));
 
     assertThat(report.advice().timing()).isNull();
-    assertThat(report.advice().reason()).contains("50 s");
+    assertThat(report.advice().reason()).contains("50s");
   }
 
   @Test

@@ -47,8 +47,8 @@ final class GrpcFault {
     this.user = access.user();
     this.timeout =
         timeout.toNanos() % 1_000_000_000 == 0
-            ? timeout.toSeconds() + " s"
-            : timeout.toMillis() + " ms";
+            ? timeout.toSeconds() + "s"
+            : timeout.toMillis() + "ms";
   }
 
   /**

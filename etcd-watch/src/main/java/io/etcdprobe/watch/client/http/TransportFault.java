@@ -164,8 +164,8 @@ final class TransportFault {
 
   private static String text(Duration duration) {
     return duration.toNanos() % 1_000_000_000 == 0
-        ? duration.toSeconds() + " s"
-        : duration.toMillis() + " ms";
+        ? duration.toSeconds() + "s"
+        : duration.toMillis() + "ms";
   }
 
   private static SourceException fault(Kind kind, String message, Throwable cause) {

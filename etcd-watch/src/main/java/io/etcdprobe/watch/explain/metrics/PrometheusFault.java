@@ -152,7 +152,7 @@ final class PrometheusFault {
           case SocketTimeoutException _ ->
               "no answer within "
                   + server.timeout().toMillis() / 1e3
-                  + " s; give a longer --timeout, or a shorter time";
+                  + "s; give a longer --timeout, or a shorter time";
           case JacksonException _ -> "the answer breaks off, or is no JSON from some place on";
           case SSLException _ -> tls(TlsFault.explain(host, causes));
           default -> OneLine.brief(String.valueOf(failure.getMessage()));

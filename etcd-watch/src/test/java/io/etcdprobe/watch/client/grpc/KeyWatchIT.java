@@ -135,7 +135,7 @@ class KeyWatchIT {
 
     assertThat(activity.text(true).orElseThrow())
         .startsWith("configmaps/kube-system/auth: ")
-        .endsWith(" writes/s of 300 kB, 100 % of all written bytes");
+        .endsWith(" writes/s of 300 kB, 100% of all written bytes");
     assertThat(activity.groups())
         .extracting(KeyGroup::name)
         .containsExactly("configmaps/kube-system/auth", "leases/kube-node-lease/*");

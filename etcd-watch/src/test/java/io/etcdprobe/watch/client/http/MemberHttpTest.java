@@ -261,7 +261,7 @@ class MemberHttpTest {
       members.add(new MemberHttp(MemberHttpTest::noTls, endpoint, Duration.ofSeconds(1), slow));
       SourceException fault = fault(members.getLast());
       assertThat(fault.kind()).isEqualTo(kind);
-      assertThat(fault).hasMessageContaining("no connection within 1 s");
+      assertThat(fault).hasMessageContaining("no connection within 1s");
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
     } finally {
       for (Socket waiting : queue) {
@@ -287,7 +287,7 @@ class MemberHttpTest {
   @Test
   void shouldGiveUpOnAServerThatNeverAnswers() throws Exception {
     assertThat(timeoutOf(RawServer::linger))
-        .hasMessageContaining("no answer within 300 ms: the member hangs");
+        .hasMessageContaining("no answer within 300ms: the member hangs");
   }
 
   @Test
@@ -330,7 +330,7 @@ class MemberHttpTest {
               RawServer.send(connection, "HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n");
               drip(connection);
             }))
-        .hasMessageContaining("not complete within 300 ms");
+        .hasMessageContaining("not complete within 300ms");
   }
 
   @Test

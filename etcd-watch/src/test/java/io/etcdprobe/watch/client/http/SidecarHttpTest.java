@@ -92,7 +92,7 @@ class SidecarHttpTest {
         new RawServer(RawServer.answering("200 OK", MINUTES_LATER, VerdictParserTest.page()))) {
       assertThat(
               catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
-          .hasMessageContaining("the sidecar has not judged for 300 s");
+          .hasMessageContaining("the sidecar has not judged for 300s");
     }
   }
 

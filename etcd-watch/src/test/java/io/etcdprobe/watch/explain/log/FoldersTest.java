@@ -52,10 +52,10 @@ class FoldersTest {
       for (int scrape = 0; scrape < 8; scrape++) {
         metrics.append(
             """
-            etcd_server_id{server_id="%d"} 1 %3$d
+            etcd_server_id{server_id="%d"} 1%3$d
             etcd_server_heartbeat_send_failures_total %2$d %3$d
-            etcd_server_has_leader 1 %3$d
-            process_start_time_seconds 1796000000 %3$d
+            etcd_server_has_leader 1%3$d
+            process_start_time_seconds 1796000000%3$d
             """
                 .formatted(member, member == 1 ? 9 * scrape : 0, 1_797_000_000L + 15 * scrape));
       }

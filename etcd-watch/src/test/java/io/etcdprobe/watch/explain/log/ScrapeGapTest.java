@@ -48,7 +48,7 @@ class ScrapeGapTest {
   void shouldAccuseNobodyWhenPrometheusItselfWasAway() {
     for (int length : new int[] {15, 40, 300}) {
       assertThat(explained((member, second) -> second >= 600 && second < 600 + length).status())
-          .as("%d s", length)
+          .as("%ds", length)
           .isEqualTo(Status.QUIET);
     }
   }
@@ -60,7 +60,7 @@ class ScrapeGapTest {
           explained(
               (member, second) -> member.equals("b") && second >= 600 && second < 600 + length);
 
-      assertThat(explanation.incidents()).as("%d s", length).hasSize(1);
+      assertThat(explanation.incidents()).as("%ds", length).hasSize(1);
       assertThat(explanation.incidents().getFirst().course())
           .anySatisfy(trace -> {
             assertThat(trace.type()).isEqualTo(EventType.UNANSWERED);

@@ -207,7 +207,7 @@ class FleetTest {
     assertThat(finding.contributors()).containsExactly(backup);
     assertThat(finding.text())
         .contains(
-            ". Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94 % of all, ");
+            ". Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of all, ");
     assertThat(cluster.trouble()).isEmpty();
   }
 

@@ -83,7 +83,7 @@ class KeysOnDemandTest {
     clock.run(3 * SECOND);
 
     String named =
-        "; most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100 % of all written"
+        "; most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100% of all written"
             + " bytes";
     assertThat(texts(QUOTA, NO_SPACE))
         .containsExactly("it grows" + named, "the alarm NOSPACE is raised" + named);
@@ -130,7 +130,7 @@ class KeysOnDemandTest {
 
     Finding[] others = {
       finding(Cause.ALARM, "the alarm CORRUPT is raised", "alarms"),
-      finding(Cause.OPEN_FILES, "95 % of its file descriptors are used", "descriptors_used_ratio"),
+      finding(Cause.OPEN_FILES, "95% of its file descriptors are used", "descriptors_used_ratio"),
       finding(Cause.DISK_SLOW, "slow", "seconds")
     };
     assertThat(keys.addTo(List.of(others), now())).containsExactly(others);

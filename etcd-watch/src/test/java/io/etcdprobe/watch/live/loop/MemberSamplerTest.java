@@ -245,7 +245,7 @@ class MemberSamplerTest {
 
       member.quorumTakes = member.quorumTakes.plusMillis(16);
       quorumDuring(member, member, 10);
-      assertThat(quiet.at(clock.nanoTime())).as("16 ms more than at best").isTrue();
+      assertThat(quiet.at(clock.nanoTime())).as("16ms more than at best").isTrue();
 
       member.timing = new ElectionTiming(Duration.ofMillis(40), Duration.ofMillis(400));
       clock.runUntil("that is late here", MINUTE, () -> !quiet.at(clock.nanoTime()));

@@ -145,7 +145,7 @@ public final class ScriptedMember implements UninspectedSource {
     long start = clock.nanoTime();
     answered(1L, TIMEOUT);
     return ReadResult.failed(
-        start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2 s"));
+        start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2s"));
   }
 
   /** Nobody writes to it any more. */
@@ -220,7 +220,7 @@ public final class ScriptedMember implements UninspectedSource {
     }
     return hangs || silence > TIMEOUT
         ? ReadResult.failed(
-            start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2 s"))
+            start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2s"))
         : ReadResult.answered(start, clock.nanoTime(), answer);
   }
 

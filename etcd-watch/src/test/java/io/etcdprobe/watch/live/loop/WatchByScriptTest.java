@@ -354,9 +354,7 @@ class WatchByScriptTest {
           .extracting(Finding::text)
           .containsExactly(
               "the clock of etcd-probe's machine jumped "
-                  + (forwards
-                      ? "forwards by 60 min, or the machine was suspended"
-                      : "back by 60 min"));
+                  + (forwards ? "forwards by 60m, or the machine was suspended" : "back by 60m"));
       seconds(100);
       assertThat(reports.getLast().findings()).isEmpty();
     }

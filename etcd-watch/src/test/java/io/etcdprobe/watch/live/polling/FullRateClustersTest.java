@@ -17,7 +17,7 @@ class FullRateClustersTest {
     assertThat(attention.turnsTo("c", true, SECOND)).isFalse();
 
     assertThat(attention.turnsTo("a", true, 20 * SECOND)).isTrue();
-    assertThat(attention.turnsTo("c", true, 31 * SECOND)).as("b needed it 31 s ago").isTrue();
+    assertThat(attention.turnsTo("c", true, 31 * SECOND)).as("b needed it 31s ago").isTrue();
     assertThat(attention.turnsTo("b", true, 32 * SECOND)).isFalse();
   }
 
@@ -66,7 +66,7 @@ class FullRateClustersTest {
     assertThat(attention.turnsTo("b", true, 3 * SECOND)).as("both others fail").isFalse();
 
     attention.turnsTo("a", false, 25 * SECOND);
-    assertThat(attention.turnsTo("b", true, 31 * SECOND)).as("a failed 31 s ago").isTrue();
+    assertThat(attention.turnsTo("b", true, 31 * SECOND)).as("a failed 31s ago").isTrue();
   }
 
   @Test

@@ -221,7 +221,7 @@ public final class DiskText {
 
   private static String sure(double confidence) {
     return confidence >= 0.9995
-        ? "over 99.9 %"
-        : String.format(Locale.ROOT, "%.1f %%", Math.floor(confidence * 1000) / 10);
+        ? "over 99.9%"
+        : String.format(Locale.ROOT, "%.1f%%", Math.floor(confidence * 1000) / 10);
   }
 }

@@ -19,7 +19,7 @@ public final class ForecastText {
   public static String of(Forecast forecast, ElectionTiming timing) {
     String watched = LatencyText.of(forecast.exposureNanos());
     if (forecast.stalls() == 0) {
-      return "no stall beyond %s in %s: fewer than %s a day (95 %%)%s"
+      return "no stall beyond %s in %s: fewer than %s a day (95%%)%s"
           .formatted(
               LatencyText.of(timing.heartbeatNanos()),
               watched,
@@ -35,7 +35,7 @@ public final class ForecastText {
             .append(Quantity.count(forecast.stalls(), "stall", "stalls"))
             .append(" in ")
             .append(watched)
-            .append(" (95 %): ");
+            .append(" (95%): ");
     if (forecast.members() > 1) {
       text.append(late(forecast.lateHeartbeatsPerDay())).append(", ");
     }

@@ -54,7 +54,7 @@ final class RunPairTable {
   }
 
   private void render(List<Difference> differences) {
-    page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95 %") + "  difference");
+    page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95%") + "  difference");
     for (Difference difference : differences) {
       ComparedQuantity figure = difference.figure();
       String row =

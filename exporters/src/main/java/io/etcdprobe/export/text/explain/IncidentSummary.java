@@ -102,7 +102,7 @@ public final class IncidentSummary {
 
   /** Never 100 %: evidence of the past is not that good. */
   public static String percent(double confidence) {
-    return Math.clamp(Math.round(confidence * 100), 1, 99) + " %";
+    return Math.clamp(Math.round(confidence * 100), 1, 99) + "%";
   }
 
   private record Kind(EventType type, String member, String peer) {}

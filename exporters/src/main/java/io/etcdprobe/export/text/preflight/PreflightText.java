@@ -149,7 +149,7 @@ public final class PreflightText {
         any = true;
         page.labelled(
             shown(pair.ends().from() + " to " + pair.ends().to()),
-            "%s (95 %%: %s to %s) over %s"
+            "%s (95%%: %s to %s) over %s"
                 .formatted(
                     signed(over.medianNanos()),
                     signed(over.lowNanos()),

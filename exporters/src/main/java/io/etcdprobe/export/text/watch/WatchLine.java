@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.watch;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.MemberReport;
@@ -161,7 +162,7 @@ public final class WatchLine {
       case ATTRIBUTED -> now;
       case ENDED ->
           "ended %s, was %s, after %s"
-              .formatted(what, severity, Quantity.span(Duration.ofNanos(event.durationNanos())));
+              .formatted(what, severity, LatencyText.span(Duration.ofNanos(event.durationNanos())));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.watch;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.UnwatchedMember;
@@ -165,7 +166,7 @@ public final class WatchText {
     return ", since %s (%s ago)"
         .formatted(
             (today ? TIME : DAY).format(since.atZone(zone)),
-            Quantity.span(Duration.between(since, report.time())));
+            LatencyText.span(Duration.between(since, report.time())));
   }
 
   private String nothing() {

@@ -20,18 +20,18 @@ class CompareTextTest {
             """
             rank  run          verdict       measured
                1  before.json  pass          /var/lib/etcd: ext4 on nvme0n1 (Samsung SSD
-                                             990), 60 s
+                                             990), 60s
                2  after.json   fail          /var/lib/etcd: ext4 on nvme0n1 (Samsung SSD
-                                             990), 60 s
+                                             990), 60s
 
-                              before.json  after.json   ratio             95 %  difference
+                              before.json  after.json   ratio             95%  difference
             data at risk               no         yes       -                -  worse
             long stalls/min             0           1       -     over 0.00503  not shown
             stalls/min                  0           2       -      over 0.0761  not shown
-            fdatasync p99          500 µs       80 ms     160       160 to 160  worse
-            write in a burst       504 µs     9.77 ms    19.4     19.2 to 19.5  worse
-            fdatasync p50          500 µs        1 ms    2.00     2.00 to 2.00  worse
-            bbolt commit p50         2 ms        2 ms    1.00     1.00 to 1.00  not shown
+            fdatasync p99          500µs       80ms     160       160 to 160  worse
+            write in a burst       504µs     9.77ms    19.4     19.2 to 19.5  worse
+            fdatasync p50          500µs        1ms    2.00     2.00 to 2.00  worse
+            bbolt commit p50         2ms        2ms    1.00     1.00 to 1.00  not shown
 
             before.json is better than after.json: after.json can lose what etcd confirmed
             """);

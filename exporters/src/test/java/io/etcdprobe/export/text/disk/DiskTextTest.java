@@ -80,7 +80,7 @@ class DiskTextTest {
     assertThat(
             header(
                 new DiskPlan(WritePattern.DSYNC, 50, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
-        .contains("3 s are too short to pass: that takes 382 writes; give --duration 10s or more");
+        .contains("3s are too short to pass: that takes 382 writes; give --duration 10s or more");
     assertThat(
             header(new DiskPlan(WritePattern.DSYNC, 0, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
         .doesNotContain("too short");
@@ -156,7 +156,7 @@ class DiskTextTest {
     for (String shown : terminal.toString().split("\r\u001b\\[K", -1)) {
       assertThat(shown.length()).isLessThan(60);
     }
-    assertThat(terminal.toString()).contains("39 s of 60 s  5850 writes  p50 2 ms  p99 2 ms");
+    assertThat(terminal.toString()).contains("39s of 60s  5850 writes  p50 2ms  p99 2ms");
   }
 
   @Test

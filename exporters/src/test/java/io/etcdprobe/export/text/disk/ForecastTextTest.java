@@ -23,13 +23,13 @@ class ForecastTextTest {
 
     assertThat(ForecastText.of(forecast, TIMING))
         .isEqualTo(
-            "no stall beyond 100 ms in 60 s: fewer than 4,300 a day (95 %); 3 h without one"
+            "no stall beyond 100ms in 60s: fewer than 4,300 a day (95%); 3h without one"
                 + " would exclude one an hour");
     assertThat(
             ForecastText.of(
                 StallForecaster.of(new StallHistory(List.of(), 200 * MINUTE, 9), TIMING, 3),
                 TIMING))
-        .endsWith("fewer than 22 a day (95 %)");
+        .endsWith("fewer than 22 a day (95%)");
     assertThat(ForecastText.advice(forecast)).isNull();
   }
 
@@ -42,7 +42,7 @@ class ForecastTextTest {
         .doesNotContain("(no stall was that long)");
     assertThat(ForecastText.advice(forecast))
         .startsWith("--heartbeat-interval=340 --election-timeout=3400 on every member: ")
-        .contains("took 1.5 s", "carries 3 s");
+        .contains("took 1.5s", "carries 3s");
   }
 
   @Test

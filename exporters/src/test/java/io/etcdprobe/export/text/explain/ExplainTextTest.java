@@ -32,24 +32,24 @@ class ExplainTextTest {
               other          notes.zip is packed; unpack it
 
             members
-              m1             2026-12-01 02:17:00 to 04:17:00; log, metrics each 15 s
+              m1             2026-12-01 02:17:00 to 04:17:00; log, metrics each 15s
               m2             2026-12-01 02:17:00 to 04:17:00; log
-              timing         heartbeat interval 100 ms, election timeout 1 s
+              timing         heartbeat interval 100ms, election timeout 1s
 
             2026-12-01 03:17:00 to 03:17:02 UTC: 1 election
-              culprit        m1, 97 % sure: disk stalls
-              evidence       m1 had 3 slow fdatasyncs of up to 4.2 s (m1.log:118004, the
+              culprit        m1, 97% sure: disk stalls
+              evidence       m1 had 3 slow fdatasyncs of up to 4.2s (m1.log:118004, the
                              worst)
-              evidence       m1 had 3 slow fdatasyncs, the slowest over 4.1 s
+              evidence       m1 had 3 slow fdatasyncs, the slowest over 4.1s
                              (etcd_disk_wal_fsync_duration_seconds)
               advice         Check who else writes to the disk of m1 or to its storage, and
                              whether it is throttled or out of burst credits; then measure
                              it at a quiet hour with etcd-probe disk --no-burst.
-              less likely    m2, CPU starved (6 %)
+              less likely    m2, CPU starved (6%)
               course
-              03:17:00.000   m1 had 3 slow fdatasyncs of up to 4.2 s
+              03:17:00.000   m1 had 3 slow fdatasyncs of up to 4.2s
               03:17:01.000   m2 became the leader
-              by 03:17:10    m1 had 3 slow fdatasyncs, the slowest over 4.1 s
+              by 03:17:10    m1 had 3 slow fdatasyncs, the slowest over 4.1s
                              and 12 more
 
             EXPLAINED: m1 caused it: disk stalls
@@ -60,7 +60,7 @@ class ExplainTextTest {
   @Test
   void shouldNameBothCausesInTheListOfIncidents() {
     assertThat(text(Explanations.undecided(), PLAIN).replaceAll("\\s+", " "))
-        .contains("no election: m1, disk stalls or CPU starved (85 %)");
+        .contains("no election: m1, disk stalls or CPU starved (85%)");
   }
 
   @Test
@@ -68,7 +68,7 @@ class ExplainTextTest {
     assertThat(text(Explanations.overloaded(), PLAIN))
         .contains(
             """
-              evidence       m1 answered 80 requests too slowly, up to 3.2 s: 62 lists of
+              evidence       m1 answered 80 requests too slowly, up to 3.2s: 62 lists of
                              pods/* (4100 keys, 31 MB on average) (m1.log:18, the worst)
             """);
   }
@@ -79,7 +79,7 @@ class ExplainTextTest {
         .isEqualTo("EXPLAINED: m1 caused it: disk stalls");
     assertThat(result(Explanations.open()))
         .isEqualTo("OPEN: 1 incident, nobody can be named; surer with logs of m1");
-    assertThat(result(Explanations.quiet())).isEqualTo("QUIET: no incident in 2 h");
+    assertThat(result(Explanations.quiet())).isEqualTo("QUIET: no incident in 2h");
   }
 
   @Test

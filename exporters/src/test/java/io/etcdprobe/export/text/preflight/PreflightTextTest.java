@@ -18,9 +18,9 @@ class PreflightTextTest {
             """
             from each member (row) to each other one: p99 of the round trip
                  a            b            c
-              a  -            pass 126 µs  pass 126 µs
-              b  pass 126 µs  -            pass 126 µs
-              c  pass 126 µs  pass 126 µs  -
+              a  -            pass 126µs  pass 126µs
+              b  pass 126µs  -            pass 126µs
+              c  pass 126µs  pass 126µs  -
 
             timing
               etcd           the present times are enough for all paths that were measured
@@ -45,7 +45,7 @@ class PreflightTextTest {
   @Test
   void shouldCompareTheAddressesAndSayWhenThatDoesNotMatter() {
     assertThat(text(Preflights.overlay(), PLAIN).replaceAll("\\s+", " "))
-        .contains("a to b +30 µs (95 %: +30 µs to +30 µs) over 10.244.0.b")
+        .contains("a to b +30µs (95%: +30µs to +30µs) over 10.244.0.b")
         .contains("Only the first address counts for the verdict");
   }
 

@@ -76,12 +76,12 @@ class TopTextTest {
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
-            http://10.0.0.2:2379, 10 s: 41.2 writes/s, 0 deletes/s, 1.6 MB/s
+            http://10.0.0.2:2379, 10s: 41.2 writes/s, 0 deletes/s, 1.6 MB/s
 
             writes/s  deletes/s   mean size  of bytes  keys
-                 5.1          0      300 kB    98.1 %  configmaps/kube-system/extension-apiserver-authentication
-                36.1          0       440 B    1.02 %  leases/kube-node-lease/*
-                   0        2.5           -       0 %  events/?[31m/*
+                 5.1          0      300 kB    98.1%  configmaps/kube-system/extension-apiserver-authentication
+                36.1          0       440 B    1.02%  leases/kube-node-lease/*
+                   0        2.5           -       0%  events/?[31m/*
 
                 CPUs       sent    received  watchers  member and its requests
                 0.25    63 MB/s    1.6 MB/s       120  http://10.0.0.1:2379
@@ -93,7 +93,7 @@ class TopTextTest {
                    -      0 B/s       0 B/s         0  http://10.0.0.2:2379
 
               in use      quota      growth   full in  database
-              812 MB     2.1 GB    1.5 MB/s  14.4 min  http://10.0.0.1:2379
+              812 MB     2.1 GB    1.5 MB/s  14m24s  http://10.0.0.1:2379
               1000 B       none     -5 MB/s         -  http://10.0.0.2:2379
             """);
   }

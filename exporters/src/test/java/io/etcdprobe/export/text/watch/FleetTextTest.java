@@ -29,7 +29,7 @@ class FleetTextTest {
             298 ok
 
             cluster  status    answer  risk/day  what is wrong
-            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2 s
+            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2s
             c2       unknown        -         -  not judged yet
             c0       ok           3/3         0
             c10      ok           3/3         0
@@ -71,7 +71,7 @@ class FleetTextTest {
         .endsWith(
             """
             cluster  status    answer  risk/day  what is wrong
-            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2 s
+            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2s
               the sidecar of m1: http://m1.c1:9579: no sidecar listens there: see that etcd-probe
               sidecar runs
             """);

@@ -53,34 +53,34 @@ class WatchLineTest {
                 + " members are left, one more loss ends the quorum; advice: start etcd on m3 or"
                 + " find out why it stopped: journalctl -u etcd");
     assertThat(WatchLine.changes(ill, well))
-        .containsExactly(AT + "ended m3 member-down, was critical, after 1 h 2 min");
+        .containsExactly(AT + "ended m3 member-down, was critical, after 1h2m");
   }
 
   @Test
   void shouldKnowAFindingByItsMemberAndCauseWhateverItsTextSays() {
     assertThat(
             WatchLine.changes(
-                found(finding("m1", Cause.QUOTA, Severity.WARNING, "81 %")),
-                found(finding("m1", Cause.QUOTA, Severity.WARNING, "82 %"))))
+                found(finding("m1", Cause.QUOTA, Severity.WARNING, "81%")),
+                found(finding("m1", Cause.QUOTA, Severity.WARNING, "82%"))))
         .isEmpty();
     assertThat(
             WatchLine.changes(
-                found(finding("m1", Cause.QUOTA, Severity.WARNING, "81 %")),
-                found(finding("m2", Cause.QUOTA, Severity.WARNING, "81 %"))))
+                found(finding("m1", Cause.QUOTA, Severity.WARNING, "81%")),
+                found(finding("m2", Cause.QUOTA, Severity.WARNING, "81%"))))
         .containsExactly(
-            AT + "began m2 quota warning: 81 %; advice: a",
-            AT + "ended m1 quota, was warning, after 0 s");
+            AT + "began m2 quota warning: 81%; advice: a",
+            AT + "ended m1 quota, was warning, after 0s");
   }
 
   @Test
   void shouldSayWhatGotWorseOrBetter() {
-    WatchReport warned = found(finding("m1", Cause.QUOTA, Severity.WARNING, "91 %"));
-    WatchReport critical = found(finding("m1", Cause.QUOTA, Severity.CRITICAL, "99 %"));
+    WatchReport warned = found(finding("m1", Cause.QUOTA, Severity.WARNING, "91%"));
+    WatchReport critical = found(finding("m1", Cause.QUOTA, Severity.CRITICAL, "99%"));
 
     assertThat(WatchLine.changes(warned, critical))
-        .containsExactly(AT + "worse m1 quota critical: 99 % (was warning)");
+        .containsExactly(AT + "worse m1 quota critical: 99% (was warning)");
     assertThat(WatchLine.changes(critical, warned))
-        .containsExactly(AT + "better m1 quota warning: 91 % (was critical)");
+        .containsExactly(AT + "better m1 quota warning: 91% (was critical)");
   }
 
   @Test

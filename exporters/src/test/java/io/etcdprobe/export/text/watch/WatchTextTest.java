@@ -2,13 +2,13 @@ package io.etcdprobe.export.text.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.WatchReports;
-import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import java.time.Duration;
@@ -34,9 +34,9 @@ class WatchTextTest {
             the watch began
 
             member  role      version      put    read  fsync p99       db/quota  risk/day
-            m1      leader    3.5.17   3.21 ms  1.4 ms       4 ms  220 MB/2.1 GB     <0.01
-            m2      follower  3.5.17   3.21 ms  1.4 ms       4 ms  220 MB/2.1 GB         0
-            m3      follower  3.5.17   3.21 ms  1.4 ms       4 ms  220 MB/2.1 GB         0
+            m1      leader    3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB     <0.01
+            m2      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
+            m3      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
 
             Nothing was found in fsync p99, linearizable read, put, serializable read,
             status of m1, m2, m3.
@@ -50,7 +50,7 @@ class WatchTextTest {
         .contains(
             "2 of 2 members answer, quorum is 2 of 3, 1 of their disks is not seen;",
             "no fsync-p99, metrics: this port serves only gRPC",
-            "H = 100 ms and E = 1 s are assumed");
+            "H = 100ms and E = 1s are assumed");
   }
 
   /** The paths are those of the member on this machine. */
@@ -69,9 +69,9 @@ class WatchTextTest {
         .contains(
             """
             member  role          put  fsync p99       db/quota  round trip  risk/day
-            m1      leader    3.21 ms       4 ms  220 MB/2.1 GB           -     <0.01
-            m2      follower  3.21 ms       4 ms  220 MB/2.1 GB      310 µs         0
-            m3      follower  3.21 ms       4 ms  220 MB/2.1 GB     12.3 ms         0
+            m1      leader    3.21ms       4ms  220 MB/2.1 GB           -     <0.01
+            m2      follower  3.21ms       4ms  220 MB/2.1 GB      310µs         0
+            m3      follower  3.21ms       4ms  220 MB/2.1 GB     12.3ms         0
                     120 of 9000 segments lost; 3 silences over two heartbeat intervals, 1 of
                     them over the election timeout
             """);
@@ -104,25 +104,25 @@ class WatchTextTest {
             the watch began
 
             member  role      version      put    read  fsync p99       db/quota  risk/day
-            m2      leader    3.4.23    2.13 s   12 ms     1.02 s  1.9 GB/2.1 GB      1440
+            m2      leader    3.4.23    2.13s   12ms     1.02s  1.9 GB/2.1 GB      1440
                     stalled twice in the last minute; no metrics:
-                    https://m2.example:2379/metrics: timed out after 1 s
+                    https://m2.example:2379/metrics: timed out after 1s
             m3      unreachable: no metrics, status: m3.example:2379: connection refused
-            m1      follower  3.5.17   3.21 ms  1.4 ms       4 ms  220 MB/2.1 GB         0
+            m1      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
 
             findings
-              critical  m2: disk stalls, since 03:03:23 (42 s ago)
-                        an fdatasync of the WAL stood still for at least 1.02 s; beyond
-                        (E-1)H = 900 ms a leader may lose its leadership
+              critical  m2: disk stalls, since 03:03:23 (42s ago)
+                        an fdatasync of the WAL stood still for at least 1.02s; beyond
+                        (E-1)H = 900ms a leader may lose its leadership
               advice    move the leadership away (etcdctl move-leader), then look at what
                         else writes to m2's disk: iostat -x 1, and etcd-probe disk on that
                         host
-              critical  m3: member down, since 02:02:00 (1 h 2 min ago)
+              critical  m3: member down, since 02:02:00 (1h2m ago)
                         nothing listens on m3.example:2379; 2 of 3 members are left, one
                         more loss ends the quorum
               advice    start etcd on m3 or find out why it stopped: journalctl -u etcd
-              warning   m2: database quota, since 2025-12-30 01:04:05 (3 d 2 h ago)
-                        the database is 1.9 GB, 88.5 % of its quota of 2.1 GB
+              warning   m2: database quota, since 2025-12-30 01:04:05 (3d2h ago)
+                        the database is 1.9 GB, 88.5% of its quota of 2.1 GB
               advice    compact and defragment, or raise --quota-backend-bytes
             """);
   }
@@ -180,17 +180,17 @@ class WatchTextTest {
     WatchText.render(WatchReports.troubled(), PLAIN, ZoneId.of("Asia/Kathmandu"), out);
     assertThat(out.toString())
         .startsWith("CRITICAL at 2026-01-02 08:49:05+05:45: ")
-        .contains("since 08:48:23 (42 s ago)");
+        .contains("since 08:48:23 (42s ago)");
   }
 
   @Test
   void shouldSayHowLongAgoWithTwoUnitsAtMost() {
-    assertThat(Quantity.span(Duration.ofSeconds(-5))).isEqualTo("0 s");
-    assertThat(Quantity.span(Duration.ofSeconds(59))).isEqualTo("59 s");
-    assertThat(Quantity.span(Duration.ofSeconds(60))).isEqualTo("1 min");
-    assertThat(Quantity.span(Duration.ofSeconds(3599))).isEqualTo("59 min 59 s");
-    assertThat(Quantity.span(Duration.ofSeconds(3725))).isEqualTo("1 h 2 min");
-    assertThat(Quantity.span(Duration.ofDays(40))).isEqualTo("40 d");
+    assertThat(LatencyText.span(Duration.ofSeconds(-5))).isEqualTo("0s");
+    assertThat(LatencyText.span(Duration.ofSeconds(59))).isEqualTo("59s");
+    assertThat(LatencyText.span(Duration.ofSeconds(60))).isEqualTo("1m");
+    assertThat(LatencyText.span(Duration.ofSeconds(3599))).isEqualTo("59m59s");
+    assertThat(LatencyText.span(Duration.ofSeconds(3725))).isEqualTo("1h2m");
+    assertThat(LatencyText.span(Duration.ofDays(40))).isEqualTo("40 d");
   }
 
   @Property(tries = 200)

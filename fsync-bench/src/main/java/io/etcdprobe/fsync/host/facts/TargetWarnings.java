@@ -145,7 +145,7 @@ final class TargetWarnings {
           info(
               "rotational",
               device.name()
-                  + " is a spinning disk, as far as the kernel knows: then expect 10 ms and more"
+                  + " is a spinning disk, as far as the kernel knows: then expect 10ms and more"
                   + " for each fdatasync; a RAID controller may hide that it has SSDs"));
     }
   }

@@ -71,13 +71,13 @@ class CulpritsTest {
         play(
             "a nightly backup",
             DISK_SLOW,
-            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97 % of all,"
-                + " beginning 6 s before",
+            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97% of all,"
+                + " beginning 6s before",
             RecordedJob.of("tar", "system.slice/backup.service").writes(31).during(125, 999)),
         play(
             "an image pull: small files, flushed at the end",
             DISK_STALL,
-            "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98 % of"
+            "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98% of"
                 + " all",
             job("containerd").writes(0.1),
             job("containerd").writes(60).during(121, 126).flushedAfter(9)),
@@ -115,29 +115,29 @@ class CulpritsTest {
         play(
             "a backup beside a log that is written as fast all day",
             DISK_SLOW,
-            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34 % of all,"
-                + " beginning 6 s before",
+            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34% of all,"
+                + " beginning 6s before",
             job("journald").writes(60),
             job("backup").writes(31).during(125, 999)),
         play(
             "two jobs at the same time",
             DISK_SLOW,
-            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63 % of all,"
-                + " beginning 3 s before (high confidence); import (import.service) wrote 40 MB/s"
-                + " to it, 36 % of all, beginning 3 s before (medium confidence)",
+            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63% of all,"
+                + " beginning 3s before (high confidence); import (import.service) wrote 40 MB/s"
+                + " to it, 36% of all, beginning 3s before (medium confidence)",
             job("import").writes(40).during(128, 999),
             job("restore").writes(70).during(128, 999)),
         play(
             "a job that takes half of a disk at its limit",
             DISK_SLOW,
-            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49 % of all",
+            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49% of all",
             job("journald").writes(60).during(1, 126),
             job("journald").writes(30).during(126, 999),
             job("newcomer").writes(30).during(126, 999)),
         play(
             "a job that began with the finding, beside a small one",
             DISK_STALL,
-            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99 % of all, from"
+            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99% of all, from"
                 + " the same moment on",
             job("logrotate").writes(0.2).during(129, 999),
             job("untar").writes(150).during(131, 999)),
@@ -173,8 +173,8 @@ class CulpritsTest {
         play(
             "short jobs on both disks, whose files are never seen",
             DISK_STALL,
-            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97 % of all,"
-                + " beginning 3 s before (low confidence)",
+            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97% of all,"
+                + " beginning 3s before (low confidence)",
             job("short").writes(30).during(128, 131).closingFiles(),
             job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
         play(

@@ -166,8 +166,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100 % of"
-                + " all, beginning 4 s before (medium confidence)");
+            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100% of"
+                + " all, beginning 4s before (medium confidence)");
   }
 
   /** systemd and container runtimes move a process to its group after they have started it. */
@@ -202,7 +202,7 @@ class UsageReaderTest {
               machine.writes(20, "/var/backup");
             });
 
-    assertThat(found).startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100 % of all");
+    assertThat(found).startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100% of all");
   }
 
   @Test
@@ -252,7 +252,7 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile stress (session-1.scope) used 1.9 processors, 95 % of all, beginning 4 s"
+            "Meanwhile stress (session-1.scope) used 1.9 processors, 95% of all, beginning 4s"
                 + " before (medium confidence)");
   }
 
@@ -289,7 +289,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile container backup of pod jobs/nightly-1 wrote 30 MB/s to the same device,"
-                + " 100 % of all, beginning 4 s before (medium confidence)");
+                + " 100% of all, beginning 4s before (medium confidence)");
   }
 
   /** Version 2 may be mounted beside, for systemd alone. */
@@ -312,7 +312,7 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile backup.service wrote 30 MB/s to the same device, 100 % of all, beginning 4 s"
+            "Meanwhile backup.service wrote 30 MB/s to the same device, 100% of all, beginning 4s"
                 + " before (medium confidence)");
   }
 

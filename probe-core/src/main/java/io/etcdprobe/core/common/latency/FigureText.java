@@ -14,7 +14,7 @@ public final class FigureText {
   }
 
   public static String percent(double ratio) {
-    return Math.round(100 * ratio) + " %";
+    return Math.round(100 * ratio) + "%";
   }
 
   /** Decimal units, as disks are sold. */

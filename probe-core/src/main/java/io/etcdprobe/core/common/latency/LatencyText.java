@@ -3,6 +3,7 @@ package io.etcdprobe.core.common.latency;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.Duration;
 
 /** Durations as text: three significant digits and a fitting unit, the same in every locale. */
 public final class LatencyText {
@@ -12,14 +13,13 @@ public final class LatencyText {
   private LatencyText() {}
 
   /**
-   * Renders nanoseconds as {@code 412 µs}, {@code 1.23 ms}, {@code 10 ms}, {@code 2 min}, {@code 3
-   * h}.
+   * Renders nanoseconds as {@code 412µs}, {@code 1.23ms}, {@code 1m40s} or {@code 3h}.
    *
    * @param nanos nanoseconds, 0 or more
    */
   public static String of(double nanos) {
     if (nanos < 1) {
-      return "0 ns";
+      return "0s";
     }
     double value = nanos;
     int unit = 0;
@@ -29,9 +29,9 @@ public final class LatencyText {
       unit++;
     }
     if (unit == UNITS.length - 1 && value >= 99.5) {
-      return value >= 99.5 * 60 ? digits(value / 3600) + " h" : digits(value / 60) + " min";
+      return span(Duration.ofSeconds(Math.round(value)));
     }
-    return digits(value) + " " + UNITS[unit];
+    return digits(value) + UNITS[unit];
   }
 
   /** A number with three significant digits, without an exponent. */
@@ -43,5 +43,23 @@ public final class LatencyText {
     BigDecimal rounded =
         new BigDecimal(value).round(new MathContext(3, RoundingMode.HALF_UP)).stripTrailingZeros();
     return rounded.scale() < 0 ? rounded.setScale(0).toPlainString() : rounded.toPlainString();
+  }
+
+  /** Returns {@code 42s}, {@code 1h2m} or {@code 3d2h}: at most two units, and 0s if negative. */
+  public static String span(Duration duration) {
+    long seconds = Math.max(0, duration.toSeconds());
+    if (seconds < 60) {
+      return seconds + "s";
+    }
+    if (seconds < 3600) {
+      return pair(seconds / 60, "m", seconds % 60, "s");
+    }
+    return seconds < 86_400
+        ? pair(seconds / 3600, "h", seconds % 3600 / 60, "m")
+        : pair(seconds / 86_400, "d", seconds % 86_400 / 3600, "h");
+  }
+
+  private static String pair(long large, String largeUnit, long small, String smallUnit) {
+    return large + largeUnit + (small == 0 ? "" : small + smallUnit);
   }
 }

@@ -109,7 +109,7 @@ final class Summary {
             + figure.text(Objects.requireNonNull(loser.figures().get(figure)))
             + ", "
             + ratio.estimateText()
-            + " times (95 %: "
+            + " times (95%: "
             + ratio.intervalText()
             + ")";
   }
@@ -122,7 +122,7 @@ final class Summary {
             difference.ratio().low() > 0 && Double.isFinite(difference.ratio().high())
                 ? "; the second one's fdatasync p99 is "
                     + difference.ratio().intervalText()
-                    + " times the first one's (95 %)"
+                    + " times the first one's (95%)"
                 : "; the runs are too short to show much: measure a minute or more with --full")
         .findFirst()
         .orElse("");

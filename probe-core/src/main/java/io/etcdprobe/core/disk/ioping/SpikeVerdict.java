@@ -79,7 +79,7 @@ public record SpikeVerdict(
               + limit
               + "; up to "
               + percent(rarest(counted))
-              + " of all may still (95 % sure)";
+              + " of all may still (95% sure)";
     }
     return new SpikeVerdict(status, text, thresholdNanos, requests, over, spikes);
   }
@@ -103,6 +103,6 @@ public record SpikeVerdict(
   private static String percent(double part) {
     double percent = part * 100;
     return (percent >= 10 ? Long.toString(Math.round(percent)) : LatencyText.significant(percent))
-        + " %";
+        + "%";
   }
 }

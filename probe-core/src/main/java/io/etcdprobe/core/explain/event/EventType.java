@@ -109,7 +109,7 @@ public enum EventType implements Keyed {
   /** It could not find the address of a name in its settings. */
   NAME_UNRESOLVED(Weight.ANCHOR, "could not resolve a name{times}"),
   /** It waited for more than 10 s for its database file. */
-  DATABASE_LOCKED(Weight.ANCHOR, "did not get its database file open within 10 s{times}"),
+  DATABASE_LOCKED(Weight.ANCHOR, "did not get its database file open within 10s{times}"),
   /** It refused to add, promote or remove a member. */
   CHANGE_REFUSED(Weight.HINT, "refused a change of the members{times}"),
   /** The kernel killed a container on its host; the lines do not name the process. */

@@ -173,6 +173,6 @@ public final class HeatmapSummary {
   }
 
   private static String minutes(long nanos) {
-    return Math.round(nanos / 60e9) + " min";
+    return Math.round(nanos / 60e9) + "m";
   }
 }

@@ -28,7 +28,7 @@ class FindingUsersTest {
         cause,
         Severity.WARNING,
         MIDNIGHT.plusSeconds(since),
-        "an fdatasync of the WAL took about 1.4 s",
+        "an fdatasync of the WAL took about 1.4s",
         List.of(evidence),
         "look");
   }
@@ -70,9 +70,9 @@ class FindingUsersTest {
 
     assertThat(found.text())
         .isEqualTo(
-            "an fdatasync of the WAL took about 1.4 s. Meanwhile nightly-backup"
-                + " (nightly-backup.service) wrote 31 MB/s to the same device, 94 % of all,"
-                + " beginning 6 s before (high confidence)");
+            "an fdatasync of the WAL took about 1.4s. Meanwhile nightly-backup"
+                + " (nightly-backup.service) wrote 31 MB/s to the same device, 94% of all,"
+                + " beginning 6s before (high confidence)");
     assertThat(found.contributors())
         .containsExactly(
             new Contributor(

@@ -37,9 +37,9 @@ class KeyCounterTest {
         .extracting(KeyGroup::name)
         .containsExactly("configmaps/kube-system/auth", "leases/kube-node-lease/*");
     assertThat(activity.text(true))
-        .hasValue("configmaps/kube-system/auth: 5 writes/s of 300 kB, 99 % of all written bytes");
+        .hasValue("configmaps/kube-system/auth: 5 writes/s of 300 kB, 99% of all written bytes");
     assertThat(activity.text(false))
-        .hasValue("leases/kube-node-lease/*: 45 writes/s of 440 B, 90 % of all writes");
+        .hasValue("leases/kube-node-lease/*: 45 writes/s of 440 B, 90% of all writes");
   }
 
   @Test
@@ -81,7 +81,7 @@ class KeyCounterTest {
     KeyActivity activity = counter.over(2 * SECOND);
 
     assertThat(activity.deletesPerSecond()).isEqualTo(30);
-    assertThat(activity.text(false)).hasValue("events/default/*: 30 deletes/s, 98 % of all writes");
+    assertThat(activity.text(false)).hasValue("events/default/*: 30 deletes/s, 98% of all writes");
   }
 
   @Test

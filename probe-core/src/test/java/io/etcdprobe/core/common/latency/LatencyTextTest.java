@@ -12,18 +12,18 @@ class LatencyTextTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0,0 ns",
-    "1,1 ns",
-    "999.4,999 ns",
-    "999.6,1 µs",
-    "412345,412 µs",
-    "1234567,1.23 ms",
-    "10000000,10 ms",
-    "999600000,1 s",
-    "1200000000,1.2 s",
-    "60000000000,60 s",
-    "120000000000,2 min",
-    "10800000000000,3 h"
+    "0,0s",
+    "1,1ns",
+    "999.4,999ns",
+    "999.6,1µs",
+    "412345,412µs",
+    "1234567,1.23ms",
+    "10000000,10ms",
+    "999600000,1s",
+    "1200000000,1.2s",
+    "60000000000,60s",
+    "120000000000,2m",
+    "10800000000000,3h"
   })
   void shouldRenderThreeDigitsAndTheFittingUnit(double nanos, String text) {
     assertThat(LatencyText.of(nanos)).isEqualTo(text);

@@ -12,7 +12,7 @@ class ClientDeadlinesTest {
     "899, 3, or all writes if it is the leader",
     "900, 3, can trigger an election",
     "900, 1, use this member by as much.",
-    "6999, 3, fail after 7 s",
+    "6999, 3, fail after 7s",
     "7000, 3, time out",
     "8000, 3, time out",
     "8001, 3, lose their leases"

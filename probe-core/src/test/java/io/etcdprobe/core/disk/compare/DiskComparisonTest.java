@@ -185,7 +185,7 @@ class DiskComparisonTest {
     assertThat(compared(free, alike).pairs().getFirst().outcome())
         .isEqualTo(ComparisonOutcome.NO_DIFFERENCE);
     assertThat(compared(free, capped).summary())
-        .startsWith("0 is better than 1: write in a burst 357 µs against 3.37 ms");
+        .startsWith("0 is better than 1: write in a burst 357µs against 3.37ms");
   }
 
   @Test

@@ -169,7 +169,7 @@ class StallForecasterTest {
     assertThat(advice.changes()).isTrue();
     assertThat(advice.timing())
         .isEqualTo(new ElectionTiming(Duration.ofMillis(270), Duration.ofMillis(2700)));
-    assertThat(advice.reason()).contains("1.2 s", "2.4 s");
+    assertThat(advice.reason()).contains("1.2s", "2.4s");
   }
 
   @Test

@@ -95,7 +95,7 @@ class EventStoreTest {
         .satisfies(all ->
             assertThat(all.text())
                 .isEqualTo(
-                    "answered 200000 requests too slowly, up to 1 s: 200000 reads of"
+                    "answered 200000 requests too slowly, up to 1s: 200000 reads of"
                         + " pods/shop/* (7 kB on average)"));
   }
 

@@ -54,8 +54,8 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "No fdatasync took longer than the heartbeat interval of 100 ms. The longest took 40"
-                + " ms, around 03:10 UTC.");
+            "No fdatasync took longer than the heartbeat interval of 100ms. The longest took 40"
+                + "ms, around 03:10 UTC.");
   }
 
   @Test
@@ -65,7 +65,7 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "Since 02:00 UTC, fdatasyncs took up to 1.4 s, in each of 84 measured intervals of 5"
+            "Since 02:00 UTC, fdatasyncs took up to 1.4s, in each of 84 measured intervals of 5"
                 + " min.");
   }
 
@@ -75,7 +75,7 @@ class HeatmapSummaryTest {
     repeated("01:30", "09:00", Duration.ofHours(1), 450 * MILLI);
 
     assertThat(at0900())
-        .isEqualTo("Since 01:30 UTC, fdatasyncs took up to 450 ms, about every 60 min.");
+        .isEqualTo("Since 01:30 UTC, fdatasyncs took up to 450ms, about every 60m.");
   }
 
   @Test
@@ -86,8 +86,8 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "From 01:00 to 01:20 UTC, fdatasyncs took up to 900 ms, in each of 4 measured intervals"
-                + " of 5 min.");
+            "From 01:00 to 01:20 UTC, fdatasyncs took up to 900ms, in each of 4 measured intervals"
+                + " of 5m.");
   }
 
   @Test
@@ -97,8 +97,8 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "At least since 08:30 UTC, fdatasyncs took up to 300 ms, in 3 of 6 measured"
-                + " intervals of 5 min.");
+            "At least since 08:30 UTC, fdatasyncs took up to 300ms, in 3 of 6 measured"
+                + " intervals of 5m.");
   }
 
   @Test
@@ -106,7 +106,7 @@ class HeatmapSummaryTest {
     quick("00:00", "09:00");
     fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
 
-    assertThat(at0900()).isEqualTo("Around 05:00 UTC, an fdatasync took 300 ms.");
+    assertThat(at0900()).isEqualTo("Around 05:00 UTC, an fdatasync took 300ms.");
   }
 
   /** The bucket up to 128 ms has shorter and longer ones than the heartbeat interval. */
@@ -119,18 +119,18 @@ class HeatmapSummaryTest {
         at("02:12").toEpochMilli(), Buckets.of(bounds, new long[] {9, 9, 9, 9}, 0.2), 40 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
-            "No fdatasync took longer than the heartbeat interval of 100 ms. The longest took about"
-                + " 40 ms, around 02:10 UTC.");
+            "No fdatasync took longer than the heartbeat interval of 100ms. The longest took about"
+                + " 40ms, around 02:10 UTC.");
 
     members.add(
         at("03:12").toEpochMilli(), Buckets.of(bounds, new long[] {8, 9, 9, 9}, 0.2), 128 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
-            "No fdatasync certainly took longer than the heartbeat interval of 100 ms. The longest"
-                + " took about 128 ms, around 03:10 UTC.");
+            "No fdatasync certainly took longer than the heartbeat interval of 100ms. The longest"
+                + " took about 128ms, around 03:10 UTC.");
 
     members.add(
         at("05:01").toEpochMilli(), Buckets.of(bounds, new long[] {8, 8, 9, 9}, 0.2), 140 * MILLI);
-    assertThat(at0900(members)).isEqualTo("Around 05:00 UTC, an fdatasync took about 140 ms.");
+    assertThat(at0900(members)).isEqualTo("Around 05:00 UTC, an fdatasync took about 140ms.");
   }
 }

@@ -90,7 +90,7 @@ class BesideTheMemberTest {
     // 47.6 GB at 10 MB/s.
     assertThat(judge(member))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("full in 79.3 min"))
+        .satisfies(one -> assertThat(one.text()).contains("full in 79m18s"))
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING));
   }
 
@@ -206,7 +206,7 @@ class BesideTheMemberTest {
         .singleElement()
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_STALL))
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.CRITICAL))
-        .satisfies(one -> assertThat(one.text()).contains("has hung for 1.3 s and still does"));
+        .satisfies(one -> assertThat(one.text()).contains("has hung for 1.3s and still does"));
   }
 
   @Test
@@ -218,7 +218,7 @@ class BesideTheMemberTest {
 
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(recent)))))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("of the probe", "950 ms"));
+        .satisfies(one -> assertThat(one.text()).contains("of the probe", "950ms"));
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(old))))).isEmpty();
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(hosts))))).isEmpty();
   }
@@ -228,7 +228,7 @@ class BesideTheMemberTest {
     assertThat(judge(leader().healthy(20).probe(probe(5, 0, List.of()))))
         .singleElement()
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.INFO))
-        .satisfies(one -> assertThat(one.text()).contains("12 ms", "etcd's recommended 10 ms"));
+        .satisfies(one -> assertThat(one.text()).contains("12ms", "etcd's recommended 10ms"));
     assertThat(judge(leader().healthy(20).probe(probe(1, 0, List.of())))).isEmpty();
   }
 
@@ -244,7 +244,7 @@ class BesideTheMemberTest {
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.INFO))
         .satisfies(one ->
             assertThat(one.text())
-                .contains("up to 700 ms come every 60 min (8 so far)", "1970-01-01T00:50:00Z"));
+                .contains("up to 700ms come every 60m (8 so far)", "1970-01-01T00:50:00Z"));
   }
 
   @Test
@@ -271,20 +271,20 @@ class BesideTheMemberTest {
         .singleElement()
         .satisfies(one ->
             assertThat(one.advice())
-                .startsWith("the device vda flushes in 40 ms on average, so it is the device"))
-        .satisfies(one -> assertThat(one.text()).contains("those of the others 800 µs"));
+                .startsWith("the device vda flushes in 40ms on average, so it is the device"))
+        .satisfies(one -> assertThat(one.text()).contains("those of the others 800µs"));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "40 | 40 | writes in 40 ms and flushes in 40 ms on average, so it is the device;",
-        "40 | 1 | writes in 40 ms and flushes in 1 ms on average, so only its writes are slow or"
+        "40 | 40 | writes in 40ms and flushes in 40ms on average, so it is the device;",
+        "40 | 1 | writes in 40ms and flushes in 1ms on average, so only its writes are slow or"
             + " held up (by a hypervisor or a limit of the volume), not its flushes;",
-        "1 | 40 | writes in 1 ms and flushes in 40 ms on average, so it is the device's flush;",
-        "1 | 1 | writes in 1 ms and flushes in 1 ms on average, so the cause is above the device;",
-        "40 | -1 | writes in 40 ms on average, so it is the device;"
+        "1 | 40 | writes in 1ms and flushes in 40ms on average, so it is the device's flush;",
+        "1 | 1 | writes in 1ms and flushes in 1ms on average, so the cause is above the device;",
+        "40 | -1 | writes in 40ms on average, so it is the device;"
       })
   void shouldSayByTheDevicesWritesAndFlushesWhereTheSlownessLies(
       int write, int flush, String said) {

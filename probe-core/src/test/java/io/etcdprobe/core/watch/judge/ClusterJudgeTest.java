@@ -99,7 +99,7 @@ class ClusterJudgeTest {
         .singleElement()
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.WARNING))
         .satisfies(
-            suspicion -> assertThat(suspicion.text()).contains("400 ms", "2 more were beyond"));
+            suspicion -> assertThat(suspicion.text()).contains("400ms", "2 more were beyond"));
   }
 
   @Test

@@ -64,7 +64,7 @@ class ImpactTest {
   @Test
   void saysHowLongNothingHasCommitted() {
     assertThat(impactOfStall(allHang(4)))
-        .isEqualTo("No write has committed for 4 s. Writes fail after waiting for 7 s.");
+        .isEqualTo("No write has committed for 4s. Writes fail after waiting for 7s.");
   }
 
   @Test
@@ -72,7 +72,7 @@ class ImpactTest {
     KubernetesReadings served = new KubernetesReadings(true, null, null, Map.of());
 
     assertThat(impactOfStall(RecordBuilder.from(allHang(4)).with("kubernetes", served).build()))
-        .endsWith("Kubernetes controllers lose their leases after waiting for 10 s.");
+        .endsWith("Kubernetes controllers lose their leases after waiting for 10s.");
   }
 
   @ParameterizedTest
@@ -126,7 +126,7 @@ class ImpactTest {
     Samples leader = Samples.leader().healthy(20).fsync(0.3).healthy(3);
 
     assertThat(only(Samples.cluster(leader)).impact())
-        .isEqualTo("Recent writes through m1 took 2 ms.");
+        .isEqualTo("Recent writes through m1 took 2ms.");
   }
 
   @Test

@@ -134,7 +134,7 @@ class StallSeverityTest {
         .extracting(Suspicion::text)
         .asString()
         .containsPattern("was paused for (at least )?0?[.0-9]+ (ms|s)")
-        .contains("2 more beyond 2H, on the leader: heartbeats are late beyond 2H = 200 ms");
+        .contains("2 more beyond 2H, on the leader: heartbeats are late beyond 2H = 200ms");
   }
 
   /** A lost packet is sent again after 200 ms, and after 400 ms more. */
@@ -239,7 +239,7 @@ class StallSeverityTest {
         .satisfies(one ->
             assertThat(one.text())
                 .endsWith(
-                    "(H = 100 ms and E = 1 s assumed, as the member's timing is unknown; set"
+                    "(H = 100ms and E = 1s assumed, as the member's timing is unknown; set"
                         + " heartbeat-interval and election-timeout)"));
     assertThat(Samples.judge(told))
         .singleElement()

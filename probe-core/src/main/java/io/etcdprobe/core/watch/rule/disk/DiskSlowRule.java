@@ -198,7 +198,7 @@ public final class DiskSlowRule implements MemberRule {
                     (double) events.surelyOver(WalSyncs.SLOW_SECONDS) / events.count())
                 + " of the last "
                 + events.count()
-                + " more than 16 ms"
+                + " more than 16ms"
                 + (alone ? ", those of the others " + FigureText.seconds(others) : "")
                 + (critical
                     ? ": as long as a heartbeat interval, on the leader"
@@ -302,7 +302,7 @@ public final class DiskSlowRule implements MemberRule {
         .text(
             "the p99 of the probe's fdatasyncs on its volume is "
                 + FigureText.nanos(syncs.quantileNanos(0.99))
-                + " in the last five minutes, over etcd's recommended 10 ms")
+                + " in the last five minutes, over etcd's recommended 10ms")
         .evidence("probe_fsync_p99_seconds", syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
         .evidence("probe_samples", syncs.count(), "etcd-probe")
         .advice("no harm yet; watch whether it grows")
@@ -325,8 +325,8 @@ public final class DiskSlowRule implements MemberRule {
   private static Suspicion slowTail(MemberWindow member, Buckets minute) {
     return Suspicion.of(member, Cause.DISK_SLOW, Severity.INFO)
         .text(
-            "more than 1 % of the WAL's fdatasyncs took over 16 ms in the last minute; etcd"
-                + " recommends a p99 under 10 ms")
+            "more than 1% of the WAL's fdatasyncs took over 16ms in the last minute; etcd"
+                + " recommends a p99 under 10ms")
         .evidence(
             "fsyncs_over_16ms", minute.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
         .evidence("fsyncs", minute.count(), EtcdMetric.WAL_FSYNC)

@@ -67,7 +67,7 @@ public final class LoadRule implements Rule {
                         ? Severity.WARNING
                         : Severity.INFO)
                 .text(
-                    "%s proposals are pending, %s failed and %s requests were slow in the last 20 s"
+                    "%s proposals are pending, %s failed and %s requests were slow in the last 20s"
                         .formatted(
                             Math.round(pending), Math.round(failed), Math.round(slowRequests)))
                 .evidence("proposals_pending", pending, EtcdMetric.PROPOSALS_PENDING)
@@ -164,7 +164,7 @@ public final class LoadRule implements Rule {
     suspicions.add(
         Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
             .text(
-                "%s of the requests that it finished in the last 20 s failed (%s of %s)"
+                "%s of the requests that it finished in the last 20s failed (%s of %s)"
                     .formatted(
                         FigureText.percent(failed / all), Math.round(failed), Math.round(all)))
             .evidence("requests_failed", failed, EtcdMetric.HANDLED)

@@ -103,13 +103,13 @@ public final class PauseRule implements MemberRule {
             : least.equals(most) ? least : least + " to " + most;
     String more = pauses.size() > 1 ? ", and " + (pauses.size() - 1) + " more beyond 2H" : "";
     String heartbeats =
-        late > pauses.size() ? ", and heartbeats were late " + late + " times in 20 s" : "";
+        late > pauses.size() ? ", and heartbeats were late " + late + " times in 20s" : "";
     return "the process was paused for " + length + " and answered nothing" + more + heartbeats;
   }
 
   private static String heartbeats(int late, MemberWindow member, Facts facts) {
     double longest = facts.of(member).longestFsyncSeconds();
-    return ("it sent heartbeats late %s in 20 s, though no fdatasync of its WAL took longer than %s"
+    return ("it sent heartbeats late %s in 20s, though no fdatasync of its WAL took longer than %s"
             + " (the loop waits for a processor, a write or its log, not for the disk's sync)")
         .formatted(late == 1 ? "once" : late + " times", FigureText.seconds(longest));
   }

@@ -128,7 +128,7 @@ class DefragmentationRuleTest {
     Suspicion only = only(cluster(leader, follower("m2").healthy(31)));
 
     assertThat(only.severity()).isEqualTo(Severity.CRITICAL);
-    assertThat(only.text()).contains("an fdatasync of the WAL took about 1.2 s meanwhile");
+    assertThat(only.text()).contains("an fdatasync of the WAL took about 1.2s meanwhile");
   }
 
   @Test
@@ -150,7 +150,7 @@ class DefragmentationRuleTest {
     follower.histogram(EtcdMetric.DEFRAG, 1, 3.2).healthy(5);
 
     assertThat(only(cluster(leader().healthy(35), follower)).text())
-        .startsWith("it rewrote its database of 20 MB in 3.2 s");
+        .startsWith("it rewrote its database of 20 MB in 3.2s");
   }
 
   @Test

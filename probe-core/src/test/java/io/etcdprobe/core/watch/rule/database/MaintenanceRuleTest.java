@@ -69,7 +69,7 @@ class MaintenanceRuleTest {
     assertThat(judge(cluster(quick, follower("m2").healthy(31)))).isEmpty();
     assertThat(judge(cluster(lasting, follower("m2").healthy(31))))
         .extracting(Suspicion::text)
-        .containsExactly("it compacted its database in 4.2 s");
+        .containsExactly("it compacted its database in 4.2s");
   }
 
   @Test
@@ -85,7 +85,7 @@ class MaintenanceRuleTest {
 
     assertThat(judge(cluster(leader, follower("m2").healthy(34))))
         .extracting(Suspicion::text)
-        .containsExactly("it has been compacting its database for 3 s");
+        .containsExactly("it has been compacting its database for 3s");
   }
 
   @Test

@@ -39,7 +39,7 @@ class SharedStallRuleTest {
     assertThat(only.text())
         .isEqualTo(
             "2 of 3 members stalled at the same moment, at about 1970-01-01T00:05:00Z"
-                + " (m1 1.2 s, m2 900 ms): they share a host, storage or power");
+                + " (m1 1.2s, m2 900ms): they share a host, storage or power");
   }
 
   @Test

@@ -179,7 +179,7 @@ class PathRuleTest {
           assertThat(cut.severity()).isEqualTo(Severity.WARNING);
           assertThat(cut.afterNanos()).isZero();
           assertThat(cut.text())
-              .contains("the kernel of m1 gets nothing back from m2", "no data for 3.03 s");
+              .contains("the kernel of m1 gets nothing back from m2", "no data for 3.03s");
         });
   }
 
@@ -218,7 +218,7 @@ class PathRuleTest {
     seconds(20, Wire::well, Wire::well);
     seconds(2, Wire::cut, Wire::well);
 
-    assertThat(found()).as("2.03 s may be two link heartbeats apart").isEmpty();
+    assertThat(found()).as("2.03s may be two link heartbeats apart").isEmpty();
   }
 
   @Test
@@ -272,7 +272,7 @@ class PathRuleTest {
         .singleElement()
         .satisfies(cut ->
             assertThat(cut.text())
-                .contains("from m2: no acknowledgement for 3.02 s; the path is cut"));
+                .contains("from m2: no acknowledgement for 3.02s; the path is cut"));
   }
 
   @Test
@@ -560,7 +560,7 @@ class PathRuleTest {
         .satisfies(far -> {
           assertThat(far.member()).isEqualTo("m2");
           assertThat(far.cause()).isEqualTo(Cause.NETWORK_SLOW);
-          assertThat(far.text()).contains("takes 120 ms by the kernel's account");
+          assertThat(far.text()).contains("takes 120ms by the kernel's account");
         });
   }
 

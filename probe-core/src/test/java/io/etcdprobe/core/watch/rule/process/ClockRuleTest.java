@@ -94,7 +94,7 @@ class ClockRuleTest {
                     -2 * SECOND)))
         .singleElement()
         .satisfies(one -> {
-          assertThat(one.text()).isEqualTo("the clock of etcd-probe's machine jumped back by 2 s");
+          assertThat(one.text()).isEqualTo("the clock of etcd-probe's machine jumped back by 2s");
           assertThat(one.advice())
               .isEqualTo(
                   "check the time service of etcd-probe's machine (chrony, systemd-timesyncd)");

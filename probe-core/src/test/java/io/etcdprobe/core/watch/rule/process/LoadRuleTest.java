@@ -28,7 +28,7 @@ class LoadRuleTest {
     assertThat(new LoadRule().suspect(Facts.of(Samples.cluster(busy))))
         .extracting(Suspicion::text)
         .containsExactly(
-            "600 proposals are pending, 7 failed and 5 requests were slow in the last 20 s");
+            "600 proposals are pending, 7 failed and 5 requests were slow in the last 20s");
   }
 
   /** With 20,000 writes a second, 600 are on their way for 30 ms. */

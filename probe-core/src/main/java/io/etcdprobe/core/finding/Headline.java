@@ -1,0 +1,66 @@
+package io.etcdprobe.core.finding;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first line of every output about a cluster, after the status word: the member and the reason.
+ *
+ * @param title a few words without a period, such as {@code m1: disk stalls} or {@code All 3
+ *     members are healthy}
+ * @param finding the finding that the title names; empty if there is nothing to act on
+ */
+public record Headline(String title, Optional<Finding> finding) {
+
+  /** Returns the headline of a report. */
+  public static Headline of(WatchReport report) {
+    Optional<Finding> lead = lead(report.findings());
+    if (lead.isPresent()) {
+      return new Headline(title(lead.get()), lead);
+    }
+    return new Headline(
+        report.status() == WatchStatus.UNKNOWN ? capitalized(report.whyUnknown()) : healthy(report),
+        lead);
+  }
+
+  /** Returns {@code m1: disk stalls}, or {@code No leader} for a finding about the cluster. */
+  public static String title(Finding finding) {
+    return finding.member().equals(Finding.CLUSTER)
+        ? capitalized(finding.cause().text())
+        : finding.member() + ": " + finding.cause().text();
+  }
+
+  /**
+   * Returns the finding to act on first. Among the most severe ones, a finding about a member comes
+   * before one about the cluster, because that is usually its effect.
+   */
+  private static Optional<Finding> lead(List<Finding> findings) {
+    return findings.stream()
+        .filter(finding -> finding.severity() != Severity.INFO)
+        .min(
+            Comparator.comparing(Finding::severity)
+                .reversed()
+                .thenComparing(finding -> finding.member().equals(Finding.CLUSTER)));
+  }
+
+  private static String healthy(WatchReport report) {
+    List<MemberReport> responding =
+        report.members().stream().filter(MemberReport::reachable).toList();
+    int members = Math.max(report.known(), report.cluster().size() + report.cluster().learners());
+    if (responding.size() == members && members > 1) {
+      return members == 2 ? "Both members are healthy" : "All " + members + " members are healthy";
+    }
+    String healthy =
+        responding.size() == 1
+            ? responding.getFirst().name() + " is healthy"
+            : responding.size() + " members are healthy";
+    int others = members - responding.size();
+    return others == 0 ? healthy : healthy + " (" + others + " more not checked)";
+  }
+
+  /** Returns the text with a capital first letter. */
+  private static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+}
