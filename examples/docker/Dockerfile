@@ -21,7 +21,7 @@ RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-caches || echo "the images start withou
 # which is as good in a container.
 RUN cd /opt/etcd-probe && sed '/^trap /d; s/^ *$how "$java"/printf "%s\\n"/' bin/etcd-probe >bin/tell && \
   grep -q '^printf' bin/tell && sh bin/tell sidecar >lib/sidecar.args && sh bin/tell disk >lib/tool.args && \
-  ETCD_PROBE_CLUSTERS=many sh bin/tell sidecar >lib/fleet.args && sed -i '$d; /OnOutOfMemoryError/d' lib/*.args && \
+  ETCD_PROBE_FLEET=many sh bin/tell sidecar >lib/fleet.args && sed -i '$d; /OnOutOfMemoryError/d' lib/*.args && \
   rm bin/tell
 # Variables that a pod or a node sets for its other Java programs are not for this JVM. The launcher unsets them; here
 # env does.
@@ -49,13 +49,13 @@ ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAV
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/tool.args"]
 CMD ["--help"]
 
-# For hundreds of clusters, which take more memory: sidecar --clusters=...
+# For hundreds of clusters, which take more memory: sidecar --fleet=...
 FROM runtime AS fleet
 ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/fleet.args"]
-CMD ["sidecar", "--clusters=/etc/etcd-probe/clusters"]
+CMD ["sidecar", "--fleet=/etc/etcd-probe/clusters"]
 
 # No HEALTHCHECK: the image has no program that could ask. Ask /-/healthy from outside.
 FROM runtime AS sidecar

@@ -32,7 +32,7 @@ spec:
           image: registry.example.com/etcd-probe-fleet:0.1.0
           args:
             - sidecar
-            - --clusters=/etc/etcd-probe/clusters
+            - --fleet=/etc/etcd-probe/clusters
             - --listen=:9579
           ports:
             - name: metrics

@@ -113,7 +113,7 @@ class ContainersIT {
   void shouldWatchManyClusters() throws Exception {
     watch(
         "fleet",
-        List.of("--clusters=/mounted"),
+        List.of("--fleet=/mounted"),
         "etcd_probe_member_reachable{cluster=\"one\",member=\"m1\",} 1.0");
   }
 

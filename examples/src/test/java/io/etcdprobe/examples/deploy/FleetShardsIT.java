@@ -101,8 +101,8 @@ class FleetShardsIT {
         new ProcessBuilder(
                 Tool.distribution().resolve("bin/etcd-probe").toString(),
                 "sidecar",
-                "--clusters=" + list,
-                "--clusters-interval=5s",
+                "--fleet=" + list,
+                "--fleet-interval=5s",
                 "--events=off",
                 "--listen=" + address)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)

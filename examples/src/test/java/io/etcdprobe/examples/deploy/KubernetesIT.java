@@ -316,7 +316,7 @@ class KubernetesIT {
     String clusters = "/etc/etcd-probe/clusters/";
 
     checkReferences(pod);
-    assertThat(the(pod).getArgs()).contains("--clusters=/etc/etcd-probe/clusters");
+    assertThat(the(pod).getArgs()).contains("--fleet=/etc/etcd-probe/clusters");
     assertThat(the(pod).getVolumeMounts())
         .filteredOn(mount -> mount.getMountPath().startsWith(clusters))
         .hasSize(2)

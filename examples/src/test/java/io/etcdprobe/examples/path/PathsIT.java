@@ -147,7 +147,11 @@ class PathsIT {
         name,
         log,
         List.of(
-            program, "preflight", "listen", "--token-file=" + scratch.resolve(token), "--for=10m"));
+            program,
+            "preflight",
+            "listen",
+            "--token-file=" + scratch.resolve(token),
+            "--duration=10m"));
     await("it listens")
         .atMost(PATIENCE)
         .untilAsserted(() -> assertThat(log).content().contains("listening on 2380 and 2379"));

@@ -61,12 +61,12 @@ public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private static final Set<String> OF_FLEETS = Set.of("--fleet", "--for", "--format");
+  private static final Set<String> OF_FLEETS = Set.of("--fleet", "--purpose", "--format");
 
   private static final Set<String> OF_SIDECARS =
       Set.of(
           "--sidecar",
-          "--for",
+          "--purpose",
           "--wait",
           "--format",
           "--cacert",
@@ -85,7 +85,7 @@ public final class CanStopCommand extends ProbeCommand {
   private @Nullable String member;
 
   @Option(
-      names = "--for",
+      names = "--purpose",
       paramLabel = "PURPOSE",
       defaultValue = "restart",
       description =
@@ -184,7 +184,7 @@ public final class CanStopCommand extends ProbeCommand {
     try {
       return StopPurpose.parse(purpose);
     } catch (IllegalArgumentException refused) {
-      throw new UsageException("--for: " + refused.getMessage());
+      throw new UsageException("--purpose: " + refused.getMessage());
     }
   }
 

@@ -62,7 +62,7 @@ final class PreflightListen extends ProbeCommand {
   private Path tokenFile;
 
   @Option(
-      names = "--for",
+      names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "15m",

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings of a configuration file, each with its line. */
 final class ConfigFile {
@@ -20,16 +22,16 @@ final class ConfigFile {
   /** About fifty times the size of a file with all keys. */
   private static final int LARGEST_BYTES = 64 * 1024;
 
-  /** What goes with a list of clusters. */
-  private static final String MODULES = "modules";
+  /** The keys of a fleet file, which the configuration file may contain too. */
+  private static final Set<String> LISTS = Set.of("clusters", "modules");
 
   private final Path path;
   private final YamlFile file;
   private final List<SettingValue> values = new ArrayList<>();
   private final Map<String, Integer> lines = new HashMap<>();
 
-  /** Whether clusters or modules are listed here. */
-  private boolean listed;
+  /** The first of the {@link #LISTS} in the file, or null. */
+  private @Nullable Entry listed;
 
   private ConfigFile(Path path, List<String> faults) {
     this.path = path;
@@ -77,10 +79,9 @@ final class ConfigFile {
       file.add(entry.line(), key, "is in line " + before + " already; give it once");
     } else if (Secrets.isSecret(key)) {
       file.add(entry.line(), key, Secrets.ADVICE);
-    } else if (entry.value() instanceof Sequence
-        && (FleetOptions.CLUSTERS.equals(setting) || key.equals(MODULES))) {
-      listed = true;
-    } else if (key.equals(MODULES)) {
+    } else if (LISTS.contains(key) && entry.value() instanceof Sequence) {
+      listed = listed == null ? entry : listed;
+    } else if (LISTS.contains(key)) {
       file.add(entry.line(), key, "takes a list; begin each element with '- name: ...'");
     } else if (setting == null) {
       file.add(entry.line(), key, unknown(key));
@@ -95,17 +96,18 @@ final class ConfigFile {
   }
 
   /**
-   * If this file lists clusters or modules, the value of {@link FleetOptions#CLUSTERS} is its name,
+   * If this file lists clusters or modules, the value of {@link FleetOptions#FLEET} is its name,
    * and FleetFile reads the lists.
    */
   private void manyClusters() {
-    Integer line = lines.get(MODULES);
-    if (listed && values.stream().noneMatch(each -> each.setting().equals(FleetOptions.CLUSTERS))) {
-      int first = line == null ? lines.getOrDefault(FleetOptions.CLUSTERS.key(), 1) : line;
-      values.add(new SettingValue(FleetOptions.CLUSTERS, path.toString(), file.place(first)));
-    } else if (listed) {
-      file.add(
-          line == null ? 1 : line, MODULES, "belongs into the file that 'clusters' names; move it");
+    Entry list = listed;
+    if (list == null) {
+      return;
+    }
+    if (values.stream().noneMatch(each -> each.setting().equals(FleetOptions.FLEET))) {
+      values.add(new SettingValue(FleetOptions.FLEET, path.toString(), file.place(list.line())));
+    } else {
+      file.add(list.line(), list.key(), "cannot be used with 'fleet'. Move it to the fleet file.");
     }
   }
 

@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 public record FleetOptions(@Nullable Path clusters, Duration interval) {
 
-  static final Setting<Path> CLUSTERS =
+  static final Setting<Path> FLEET =
       Setting.ofFixed(
-          "clusters",
+          "fleet",
           ValueType.file("FILE|DIR"),
           null,
           "file or folder that lists many clusters to watch, instead of the local member's");
   static final Setting<Duration> INTERVAL =
       Setting.ofFixed(
-          "clusters-interval",
+          "fleet-interval",
           ValueType.time(Duration.ofSeconds(5), Duration.ofMinutes(1)),
           "15s",
           "time between two rounds of requests to each of them while nothing is unusual");
 
-  static final List<Setting<?>> SETTINGS = List.of(CLUSTERS, INTERVAL);
+  static final List<Setting<?>> SETTINGS = List.of(FLEET, INTERVAL);
 
   static FleetOptions read(SettingReader reader) {
-    return new FleetOptions(reader.get(CLUSTERS), reader.require(INTERVAL));
+    return new FleetOptions(reader.get(FLEET), reader.require(INTERVAL));
   }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "sidecar",
     description = {
       "Runs beside an etcd member: watches the cluster, writes to the disk at a low rate, and"
-          + " serves metrics and a status page. With --clusters it runs anywhere and watches many"
+          + " serves metrics and a status page. With --fleet it runs anywhere and watches many"
           + " clusters.",
       "",
       "SIGHUP reads the configuration again; SIGTERM ends it.",

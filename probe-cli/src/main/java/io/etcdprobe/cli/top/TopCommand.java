@@ -69,7 +69,7 @@ public final class TopCommand extends ProbeCommand {
   @Mixin private final AccessOptions access = new AccessOptions();
 
   @Option(
-      names = "--for",
+      names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "10s",
@@ -101,10 +101,10 @@ public final class TopCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     if (length.isZero()) {
-      throw new UsageException("--for: 0 counts nothing; give for example 10s");
+      throw new UsageException("--duration: 0 counts nothing; give for example 10s");
     }
     if (live && length.compareTo(Duration.ofSeconds(1)) < 0) {
-      throw new UsageException("--for: with --live, less than 1s would burden the member");
+      throw new UsageException("--duration: with --live, less than 1s would burden the member");
     }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");

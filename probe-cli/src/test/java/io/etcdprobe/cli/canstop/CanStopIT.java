@@ -233,7 +233,7 @@ class CanStopIT {
 
       Result raise = ask(cluster, "m3", "--wait=30s");
       Result other = ask(cluster, "m2");
-      Result defrag = ask(cluster, "m2", "--for=defrag", "--hold=5m");
+      Result defrag = ask(cluster, "m2", "--purpose=defrag", "--hold=5m");
 
       assertThat(raise.out()).startsWith("yes: m3").contains("--quota-backend-bytes");
       assertThat(other.out()).startsWith("no: m2: the NOSPACE alarm blocks writes");
@@ -258,8 +258,8 @@ class CanStopIT {
       cluster.lead(0);
       first.raiseAlarm("CORRUPT");
 
-      assertThat(ask(cluster, "m1", "--for=remove", "--hold=5m").out()).startsWith("yes: m1");
-      assertThat(ask(cluster, "m2", "--for=remove").out())
+      assertThat(ask(cluster, "m1", "--purpose=remove", "--hold=5m").out()).startsWith("yes: m1");
+      assertThat(ask(cluster, "m2", "--purpose=remove").out())
           .startsWith("no: m2")
           .contains("CORRUPT", "replace m1 first");
     }
@@ -270,7 +270,7 @@ class CanStopIT {
   void refusesTheUpgradeTo36WithKeysInTheV2Store() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
         HttpClient http = HttpClient.newHttpClient()) {
-      assertThat(ask(cluster, "m2", "--for=upgrade=3.6.6").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").out())
           .startsWith("yes")
           .doesNotContain("v2");
       http.send(
@@ -279,7 +279,7 @@ class CanStopIT {
               .build(),
           HttpResponse.BodyHandlers.discarding());
 
-      assertThat(ask(cluster, "m2", "--for=upgrade=3.6.6").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").out())
           .startsWith("no: m2: the v2 store is in use");
     }
   }
@@ -292,7 +292,8 @@ class CanStopIT {
     try (EtcdCluster cluster = new EtcdCluster(older, data, 3)) {
       EtcdMember second = cluster.member(1);
       replace(second, newer);
-      assertThat(ask(cluster, "m2", "--for=upgrade=3.4.23", "--wait=30s").out()).startsWith("yes");
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23", "--wait=30s").out())
+          .startsWith("yes");
       replace(second, older);
 
       for (EtcdMember member : cluster.members()) {
@@ -300,7 +301,7 @@ class CanStopIT {
       }
       await("the cluster version rises")
           .until(() -> Files.readString(second.log()).contains("\"to\":\"3.5\""));
-      assertThat(ask(cluster, "m2", "--for=upgrade=3.4.23").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23").out())
           .startsWith("no: m2")
           .contains("3.4.23 refuses to start");
       second.restartWith(older);
@@ -382,7 +383,7 @@ class CanStopIT {
             "--listen=127.0.0.1:" + port,
             "--endpoints=" + cluster.url(1));
     sidecar.until("it listens", () -> sidecar.said().contains("127.0.0.1:" + port));
-    sidecar.until("it judged", () -> sidecar(port, "--for=restart").status() < 3);
+    sidecar.until("it judged", () -> sidecar(port, "--purpose=restart").status() < 3);
     Result own = sidecar(port, "--wait=20s");
     assertThat(own.status()).as(own.err()).isZero();
     assertThat(own.out()).matches("(?s)yes: m2: .*");

@@ -39,8 +39,8 @@ class CanStopUsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--for=drain|--for: 'drain' is not known; give restart, reboot, defrag, remove or",
-        "--for=upgrade=4|--for: '4' is no version",
+        "--purpose=drain|--purpose: 'drain' is not known; give restart, reboot, defrag, remove or",
+        "--purpose=upgrade=4|--purpose: '4' is no version",
         "--hold=1s|--hold: give 30s to 1d",
         "--hold=1m --release|--hold and --release exclude each other",
         "--holder= --hold=1m|--holder is empty",

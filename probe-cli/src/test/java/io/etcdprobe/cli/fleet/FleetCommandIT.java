@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code watch --fleet} and {@code sidecar --clusters} with real clusters. */
+/** {@code watch --fleet} and {@code sidecar --fleet} with real clusters. */
 @Timeout(180)
 class FleetCommandIT {
 
@@ -57,8 +57,8 @@ class FleetCommandIT {
               scratch,
               List.of(),
               "sidecar",
-              "--clusters=" + file,
-              "--clusters-interval=5s",
+              "--fleet=" + file,
+              "--fleet-interval=5s",
               "--listen=127.0.0.1:" + port);
       sidecar.until("a judgement", () -> get(port, "/cluster?name=one").contains("Healthy"));
       assertThat(get(port, "/probe?module=plain&target=" + encoded(second.endpoints())))
@@ -95,7 +95,7 @@ class FleetCommandIT {
   void shouldWaitForTheListOfClusters() throws Exception {
     Path folder = Files.createDirectory(scratch.resolve("clusters"));
     ProbeProcess sidecar =
-        ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--clusters=" + folder);
+        ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--fleet=" + folder);
     sidecar.until("it waits", () -> sidecar.said().contains(folder + " has no file"));
     Path file = Files.writeString(scratch.resolve("a.yaml"), "endpoints: http://127.0.0.1:1\n");
     Files.move(file, folder.resolve("a.yaml"));
@@ -119,13 +119,13 @@ class FleetCommandIT {
     sidecar.signal("TERM");
     assertThat(sidecar.await().status()).isZero();
 
-    Files.writeString(config, "clusters: " + scratch + "\n" + modules);
+    Files.writeString(config, "fleet: " + scratch + "\n" + modules);
     Result apart = ProbeProcess.inside("sidecar", "--config=" + config);
 
     assertThat(apart.errLines())
         .singleElement()
         .asString()
-        .contains(config + ":2: modules: belongs into the file that 'clusters' names");
+        .contains(config + ":2: modules: cannot be used with 'fleet'");
     assertThat(apart.status()).isEqualTo(3);
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The options that {@code --fleet} and {@code --clusters} refuse. */
+/** The options that {@code --fleet} refuses. */
 @Timeout(180)
 class FleetUsageTest {
 
@@ -23,7 +23,7 @@ class FleetUsageTest {
 
     Result fault = ProbeProcess.inside("watch", "--fleet=" + file);
     Result option = ProbeProcess.inside("watch", "--fleet=" + file, "--cacert=x");
-    Result key = ProbeProcess.inside("sidecar", "--clusters=" + file, "--endpoints=h:1");
+    Result key = ProbeProcess.inside("sidecar", "--fleet=" + file, "--endpoints=h:1");
 
     assertThat(fault.errLines())
         .singleElement()

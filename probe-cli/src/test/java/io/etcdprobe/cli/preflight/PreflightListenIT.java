@@ -53,7 +53,7 @@ class PreflightListenIT {
             listen[1],
             listen[2],
             listen[3],
-            "--for=100ms",
+            "--duration=100ms",
             "--data-dir=/dev/shm/no/such/directory");
     assertThat(ended.status()).isZero();
     assertThat(ended.err())

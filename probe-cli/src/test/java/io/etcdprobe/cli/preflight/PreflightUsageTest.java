@@ -63,7 +63,7 @@ class PreflightUsageTest {
         "listen --listen nowhere|'nowhere' is no address; write for example :2380",
         "listen --listen :99999|there is no port over 65535",
         "listen --listen no-such-host.invalid:1|'no-such-host.invalid' has no address",
-        "listen --for soon|'soon' is not a duration"
+        "listen --duration soon|'soon' is not a duration"
       })
   void shouldSayInOneLineWhatIsWrong(String words, String line) {
     List<String> arguments = new ArrayList<>(List.of("preflight"));

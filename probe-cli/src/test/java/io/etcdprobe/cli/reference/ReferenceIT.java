@@ -53,7 +53,7 @@ class ReferenceIT {
     "disk --pattern = d, dsync direct",
     "preflight r, run",
     "preflight run --format n, nagios npd",
-    "sidecar --clust, --clusters --clusters-interval",
+    "sidecar --fl, --fleet --fleet-interval",
     "ioping -D --per, --percentiles",
     "watch --fleet fl, fleet.yaml",
     "explain fl, fleet.yaml",

@@ -94,7 +94,7 @@ class SeparateVolumesIT {
         "it refuses a defragmentation",
         () -> {
           Result answer =
-              ProbeProcess.inside("can-stop", "--for=defrag", "--sidecar=" + url(sidecar));
+              ProbeProcess.inside("can-stop", "--purpose=defrag", "--sidecar=" + url(sidecar));
           return answer.status() == 2 && answer.text().contains("its database volume has ");
         });
   }
@@ -133,7 +133,8 @@ class SeparateVolumesIT {
   @Concurrent
   @Test
   void canStopReadsTheVolumesOfALocalMember() {
-    Result answer = ProbeProcess.inside("can-stop", "--for=defrag", "--endpoints=" + member.url());
+    Result answer =
+        ProbeProcess.inside("can-stop", "--purpose=defrag", "--endpoints=" + member.url());
 
     assertThat(answer.text()).contains("its database volume has ");
     assertThat(answer.status()).isEqualTo(2);

@@ -78,7 +78,7 @@ class TopIT {
   @Test
   void shouldNameTheKeyThatIsWrittenMost() throws Exception {
     Result result =
-        ProbeProcess.inside("top", "--for=1s", "--format=json", "--endpoints=" + etcd.url());
+        ProbeProcess.inside("top", "--duration=1s", "--format=json", "--endpoints=" + etcd.url());
 
     assertThat(result.status()).as(result.text()).isZero();
     JsonNode report = MAPPER.readTree(result.out());
@@ -95,7 +95,7 @@ class TopIT {
   void shouldCountOnlyTheKeysOfAPrefix() throws Exception {
     Result result =
         ProbeProcess.inside(
-            "top", "--for=500ms", "--prefix=/registry/leases/", "--endpoints=" + etcd.url());
+            "top", "--duration=500ms", "--prefix=/registry/leases/", "--endpoints=" + etcd.url());
 
     assertThat(result.out())
         .startsWith(etcd.url() + ", ")
@@ -116,7 +116,7 @@ class TopIT {
 
       CompletableFuture<Result> top =
           CompletableFuture.supplyAsync(
-              () -> ProbeProcess.inside("top", "--for=1s", "--endpoints=" + member.url()));
+              () -> ProbeProcess.inside("top", "--duration=1s", "--endpoints=" + member.url()));
       while (!top.isDone()) {
         assertThat(client.send(write, BodyHandlers.discarding()).statusCode()).isIn(200, 201);
       }
@@ -138,10 +138,10 @@ class TopIT {
   void showsNamesOfSecretsOnlyOnRequest() {
     String endpoints = "--endpoints=" + etcd.url();
 
-    assertThat(ProbeProcess.inside("top", "--for=1s", endpoints).out())
+    assertThat(ProbeProcess.inside("top", "--duration=1s", endpoints).out())
         .contains("secrets/shop/*\n")
         .doesNotContain("signing-key");
-    assertThat(ProbeProcess.inside("top", "--for=1s", "--show-secret-names", endpoints).out())
+    assertThat(ProbeProcess.inside("top", "--duration=1s", "--show-secret-names", endpoints).out())
         .contains("secrets/shop/signing-key\n");
   }
 
@@ -149,8 +149,8 @@ class TopIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--for=0s|--for: 0 counts nothing; give for example 10s",
-        "--for=3|'3' has no unit",
+        "--duration=0s|--duration: 0 counts nothing; give for example 10s",
+        "--duration=3|'3' has no unit",
         "--endpoints=127.0.0.1:1|http://127.0.0.1:1 Watch: nothing listens there",
         "--endpoints=ftp://a:1|--endpoints: ",
         "--format=xml|Invalid value for option '--format'"
@@ -166,7 +166,7 @@ class TopIT {
 
   @Test
   void shouldNotRepeatMoreThanOnceASecond() {
-    Result result = ProbeProcess.inside("top", "--live", "--for=10ms");
+    Result result = ProbeProcess.inside("top", "--live", "--duration=10ms");
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.err()).contains("less than 1s");
@@ -185,7 +185,7 @@ class TopIT {
               List.of(),
               "top",
               "--live",
-              "--for=1s",
+              "--duration=1s",
               "--format=json",
               "--endpoints=" + member.url());
       try {

@@ -111,7 +111,7 @@ public final class Fleets extends Benchmark {
               List.of(
                   probe,
                   "sidecar",
-                  "--clusters=" + fleet(new BitSet()),
+                  "--fleet=" + fleet(new BitSet()),
                   "--listen=127.0.0.1:" + port,
                   "--events=" + scratch.resolve("events")));
       Process prometheus = alone ? null : prometheus();
