@@ -218,28 +218,6 @@ groups:
           description: It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
           runbook: docs/runbook.md#etcdprobecertificateexpiring
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecertificateexpiring'
-      - alert: EtcdProbeLeadershipLossesExpected
-        expr: member:etcd_probe_member_leadership_losses_per_day:agreed > 1
-        for: 10m
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} will cost the cluster its leader."
-          description: >-
-            At the rate of stalls of the last minutes it loses {{ $value | printf "%.1f" }} leaderships a day.
-          runbook: docs/runbook.md#etcdprobeleadershiplossesexpected
-          runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleadershiplossesexpected'
-      - alert: EtcdProbeLeadershipLossesHourly
-        expr: member:etcd_probe_member_leadership_losses_per_day:agreed > 24
-        for: 10m
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} costs the cluster its leader every hour."
-          description: >-
-            At the rate of stalls of the last minutes it loses {{ $value | printf "%.0f" }} leaderships a day.
-          runbook: docs/runbook.md#etcdprobeleadershiplosseshourly
-          runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleadershiplosseshourly'
       - alert: EtcdProbeLeaderFlaps
         expr: >-
           cluster:etcd_probe_leader_changes:increase15m_agreed >= 4

@@ -72,8 +72,6 @@ groups:
         expr: quantile by (job, namespace, cluster, member) (0.5, etcd_probe_member_reachable)
       - record: member:etcd_probe_member_is_leader:agreed
         expr: quantile by (job, namespace, cluster, member) (0.5, etcd_probe_member_is_leader)
-      - record: member:etcd_probe_member_leadership_losses_per_day:agreed
-        expr: quantile by (job, namespace, cluster, member) (0.5, etcd_probe_member_leadership_losses_per_day)
       - record: member:etcd_probe_member_database:ratio_agreed
         expr: >-
           quantile by (job, namespace, cluster, member) (0.5,

@@ -314,40 +314,6 @@ tests:
               runbook: "docs/runbook.md#etcdprobefindingwarning"
               runbook_url: "docs/runbook.md#etcdprobefindingwarning"
               summary: "m1 has a problem: disk-slow."
-  # At the threshold, then beyond it.
-  - interval: 1m
-    input_series:
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m1:9579", member="m2"}', values: '1x12 5.8x20'}
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m2:9579", member="m2"}', values: '1x12 5.8x20'}
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m3:9579", member="m2"}', values: '1x12 5.8x20'}
-    alert_rule_test:
-      - {alertname: EtcdProbeLeadershipLossesExpected, eval_time: 11m, exp_alerts: []}
-      - alertname: EtcdProbeLeadershipLossesExpected
-        eval_time: 24m
-        exp_alerts:
-          - exp_labels: {job: "control-plane-probe", member: "m2", severity: "warning"}
-            exp_annotations:
-              description: "At the rate of stalls of the last minutes it loses 5.8 leaderships a day."
-              runbook: "docs/runbook.md#etcdprobeleadershiplossesexpected"
-              runbook_url: "docs/runbook.md#etcdprobeleadershiplossesexpected"
-              summary: "m2 will cost the cluster its leader."
-  # At the threshold, then beyond it.
-  - interval: 1m
-    input_series:
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m1:9579", member="m2"}', values: '24x12 96x20'}
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m2:9579", member="m2"}', values: '24x12 96x20'}
-      - {series: 'etcd_probe_member_leadership_losses_per_day{job="control-plane-probe", instance="m3:9579", member="m2"}', values: '24x12 96x20'}
-    alert_rule_test:
-      - {alertname: EtcdProbeLeadershipLossesHourly, eval_time: 11m, exp_alerts: []}
-      - alertname: EtcdProbeLeadershipLossesHourly
-        eval_time: 24m
-        exp_alerts:
-          - exp_labels: {job: "control-plane-probe", member: "m2", severity: "critical"}
-            exp_annotations:
-              description: "At the rate of stalls of the last minutes it loses 96 leaderships a day."
-              runbook: "docs/runbook.md#etcdprobeleadershiplosseshourly"
-              runbook_url: "docs/runbook.md#etcdprobeleadershiplosseshourly"
-              summary: "m2 costs the cluster its leader every hour."
   # A rolling restart makes three changes; then six in a quarter of an hour. One of the sidecars restarts in between.
   - interval: 1m
     input_series:

@@ -34,7 +34,6 @@
             <th scope="col">What is wrong</th>
             <th scope="col">Leader</th>
             <th scope="col" class="number">Answer</th>
-            <th scope="col" class="number">Losses a day</th>
           </tr>
         </thead>
         <tbody>

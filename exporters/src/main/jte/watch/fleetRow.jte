@@ -35,5 +35,4 @@
   </td>
   <td class="word" data-title="Leader"><span><bdi>${row.leader()}</bdi></span></td>
   <td class="number" data-title="Answer"><span>${row.responding()}</span></td>
-  <td class="number" data-title="Losses a day"><span>${row.risk()}</span></td>
 </tr>

@@ -19,7 +19,6 @@
             <th scope="col" class="number">Read</th>
             <th scope="col" class="number">fsync p99</th>
             <th scope="col" class="number">Database</th>
-            <th scope="col" class="number">Losses a day</th>
           </tr>
         </thead>
         <tbody>
@@ -56,7 +55,6 @@
                   @endif
                 </span>
               </td>
-              <td class="number" data-title="Losses a day"><span>${row.risk()}</span></td>
             </tr>
           @endfor
           @for(var member : report.unwatched())
@@ -70,14 +68,12 @@
               <td class="number" data-title="Read"><span>–</span></td>
               <td class="number" data-title="fsync p99"><span>–</span></td>
               <td class="number" data-title="Database"><span>–</span></td>
-              <td class="number" data-title="Losses a day"><span>–</span></td>
             </tr>
           @endfor
         </tbody>
       </table>
     </div>
     <p class="muted note">
-      Losses a day: leaderships that the member's stalls are expected to cost, by its role and the redundancy left.
     </p>
   </section>
 @endif

@@ -62,7 +62,6 @@ public final class FleetReports {
               name.equals("m1") ? "leader" : "follower",
               true,
               "3.5.30",
-              stalls && name.equals("m1") ? 2 : 0,
               2,
               1_000_000,
               2_000_000_000,

@@ -134,7 +134,7 @@ public final class SidecarReports {
     WatchReport watch =
         WatchReports.report(
             names[0],
-            java.util.Arrays.stream(names).map(name -> WatchReports.member(name, 0)).toList(),
+            java.util.Arrays.stream(names).map(name -> WatchReports.member(name)).toList(),
             findings);
     return sidecar(names[0], watch, probe(ProbeState.RUNNING, 0, List.of()), host());
   }

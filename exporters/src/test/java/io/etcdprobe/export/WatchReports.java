@@ -33,22 +33,19 @@ public final class WatchReports {
   /** Three members, nothing wrong. */
   public static WatchReport healthy() {
     return report(
-        "m1",
-        List.of(member("m1", "leader", 0.001), member("m2", "follower", 0), member("m3", 0)),
-        List.of());
+        "m1", List.of(member("m1", "leader"), member("m2", "follower"), member("m3")), List.of());
   }
 
   /** One member's disk stalls, another one does not answer, a database is near its quota. */
   public static WatchReport troubled() {
     return report(
-        "m2", List.of(stalling(), down(), member("m1", 0)), List.of(stalls(), gone(), quota()));
+        "m2", List.of(stalling(), down(), member("m1")), List.of(stalls(), gone(), quota()));
   }
 
   /** Two of four members are watched. */
   public static WatchReport partly() {
     WatchReport watched =
-        report(
-            "m1", List.of(member("m1", "leader", 0.001), member("m2", "follower", 0)), List.of());
+        report("m1", List.of(member("m1", "leader"), member("m2", "follower")), List.of());
     List<UnwatchedMember> unwatched =
         List.of(
             new UnwatchedMember(
@@ -81,7 +78,6 @@ public final class WatchReports {
             "unknown",
             false,
             "",
-            0,
             0,
             0,
             0,
@@ -118,7 +114,6 @@ public final class WatchReports {
               evil,
               members.size() % 2 == 0,
               evil,
-              members.size() % 2 == 0 ? Double.NaN : Double.POSITIVE_INFINITY,
               Long.MAX_VALUE,
               Long.MAX_VALUE,
               1,
@@ -180,12 +175,12 @@ public final class WatchReports {
   }
 
   /** A healthy member. */
-  public static MemberReport member(String name, double risk) {
-    return member(name, "follower", risk);
+  public static MemberReport member(String name) {
+    return member(name, "follower");
   }
 
   /** A healthy member. */
-  public static MemberReport member(String name, String role, double risk) {
+  public static MemberReport member(String name, String role) {
     return new MemberReport(
         name,
         "8e9e05c5216469" + Integer.toHexString(name.hashCode()),
@@ -193,7 +188,6 @@ public final class WatchReports {
         role,
         true,
         "3.5.17",
-        risk,
         7,
         220_000_000,
         2 * GIB,
@@ -215,7 +209,7 @@ public final class WatchReports {
 
   private static MemberReport unseen(String name, boolean disk) {
     String reason = "this port serves only gRPC";
-    return RecordBuilder.from(member(name, name.equals("m1") ? "leader" : "follower", 0))
+    return RecordBuilder.from(member(name, name.equals("m1") ? "leader" : "follower"))
         .with("quotaBytes", 0)
         .with("latency", Map.of("put", 3_210_000L))
         .with("troubles", disk ? Map.of() : Map.of("metrics", reason, MemberReport.DISK, reason))
@@ -224,7 +218,7 @@ public final class WatchReports {
   }
 
   private static MemberReport stalling() {
-    return RecordBuilder.from(member("m2", "leader", 1440))
+    return RecordBuilder.from(member("m2", "leader"))
         .with("version", "3.4.23")
         .with("dbBytes", 1_900_000_000)
         .with(
@@ -249,7 +243,6 @@ public final class WatchReports {
         "unknown",
         false,
         "3.5.17",
-        0,
         0,
         0,
         0,

@@ -119,7 +119,7 @@ final class SidecarPage implements AutoCloseable {
                 0,
                 1_200 * MILLI,
                 null),
-            List.of(member("m1", "leader", 96), member("m2", "follower", 0), member("m3", "", 0)),
+            List.of(member("m1", "leader"), member("m2", "follower"), member("m3", "")),
             List.of(),
             List.of(finding),
             null,
@@ -186,7 +186,7 @@ final class SidecarPage implements AutoCloseable {
         .build();
   }
 
-  private static MemberReport member(String name, String role, double risk) {
+  private static MemberReport member(String name, String role) {
     return new MemberReport(
         name,
         "8e9e05c52164694d",
@@ -194,7 +194,6 @@ final class SidecarPage implements AutoCloseable {
         role,
         true,
         "3.5.16",
-        risk,
         2,
         100_000_000,
         2_000_000_000,

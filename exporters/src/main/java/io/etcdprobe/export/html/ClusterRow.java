@@ -4,7 +4,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
-import io.etcdprobe.export.text.Quantity;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
@@ -57,10 +56,5 @@ public record ClusterRow(ClusterState cluster) {
   public String responding() {
     WatchReport report = cluster.report();
     return report == null ? Formats.UNKNOWN : report.answering() + " of " + report.known();
-  }
-
-  /** Formats the expected number of lost leaderships per day, or returns a dash. */
-  public String risk() {
-    return cluster.report() == null ? Formats.UNKNOWN : Quantity.perDay(cluster.risk());
   }
 }

@@ -62,9 +62,4 @@ public record MemberRow(MemberReport member, WatchReport report) {
   public double quotaUsed() {
     return (double) member.dbBytes() / member.quotaBytes();
   }
-
-  /** Formats the expected number of lost leaderships per day. */
-  public String risk() {
-    return Quantity.perDay(member.risk()).replace("-", Formats.UNKNOWN);
-  }
 }

@@ -112,7 +112,6 @@ record WatchCheck(WatchReport report) {
         PerformanceData.number(
             "term", report.cluster().term() == 0 ? Double.NaN : report.cluster().term()));
     figures.add(PerformanceData.number("leader_changes", report.cluster().leaderChanges()));
-    figures.add(PerformanceData.number("risk", risk()));
     report.members().stream()
         .sorted(Comparator.comparing(MemberReport::name))
         .forEach(member -> {
@@ -125,13 +124,6 @@ record WatchCheck(WatchReport report) {
           }
         });
     return figures;
-  }
-
-  /** The risk of the riskiest member; NaN if none answers, as nothing is known of any then. */
-  private double risk() {
-    return report.members().stream().noneMatch(MemberReport::reachable)
-        ? Double.NaN
-        : report.members().stream().mapToDouble(MemberReport::risk).max().orElse(Double.NaN);
   }
 
   private long count(Severity severity) {

@@ -6,6 +6,7 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.prometheus.client.Collector;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * The state of many clusters as metrics of {@link MetricCatalog} with the label {@code cluster}. A
  * cluster of three members without findings has some 40 series. It never has more than 150: the
- * riskiest nine members and the worst twenty findings have series.
+ * first nine members and the worst twenty findings have series.
  */
 public final class FleetMetrics {
 

@@ -187,12 +187,6 @@ public enum MetricCatalog {
       "member"),
   MEMBER_IS_LEADER(
       "etcd_probe_member_is_leader", GAUGE, "1 if the member leads the cluster, else 0.", "member"),
-  MEMBER_RISK(
-      "etcd_probe_member_leadership_losses_per_day",
-      GAUGE,
-      "Leadership losses expected in a day by the member's stalls, its role and the redundancy"
-          + " left.",
-      "member"),
   MEMBER_LATENCY(
       "etcd_probe_member_latency_seconds",
       GAUGE,

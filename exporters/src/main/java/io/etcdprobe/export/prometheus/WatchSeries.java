@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts the report on a cluster and its members into series. */
 final class WatchSeries {
 
-  /** Most members with series in one of many clusters: the riskiest. */
+  /** Most members with series in one of many clusters: those with the worst findings. */
   private static final int MEMBERS = 9;
 
   /** Most findings with a series in one of many clusters: the worst. */
@@ -35,9 +35,7 @@ final class WatchSeries {
   private final MetricFamilies families;
   private final WatchReport report;
 
-  /**
-   * Members by their names as labels. Of two members with the same label, the riskier one counts.
-   */
+  /** Members by their names as labels. Of two members with the same label, the first one counts. */
   private final Map<String, MemberReport> members = new LinkedHashMap<>();
 
   WatchSeries(MetricFamilies families, WatchReport report) {
@@ -198,7 +196,6 @@ final class WatchSeries {
   private void member(String name, MemberReport member) {
     families.putFlag(MetricCatalog.MEMBER_REACHABLE, member.reachable(), name);
     families.put(MetricCatalog.MEMBER_IS_LEADER, leads(member), name);
-    families.put(MetricCatalog.MEMBER_RISK, member.risk(), name);
     member
         .latency()
         .forEach((operation, nanos) ->

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.common.latency.LatencyText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
@@ -45,17 +44,6 @@ public final class Quantity {
             .setScale(3, RoundingMode.HALF_UP)
             .stripTrailingZeros()
             .toPlainString();
-  }
-
-  /** Events per day: {@code 0}, {@code <0.01}, {@code 3.2}, {@code >9999}; - if unknown. */
-  public static String perDay(double times) {
-    if (!Double.isFinite(times)) {
-      return "-";
-    }
-    if (times == 0) {
-      return "0";
-    }
-    return times < 0.01 ? "<0.01" : times >= 10_000 ? ">9999" : LatencyText.significant(times);
   }
 
   /** {@code 1 flush}, {@code 2 flushes}. */

@@ -151,7 +151,7 @@ class CauseEverywhereTest {
     Finding finding =
         new Finding("cluster", cause, severity, WatchReports.NOW, "t", List.of(), "a");
     WatchReport watch =
-        WatchReports.report("m1", List.of(WatchReports.member("m1", 0)), List.of(finding));
+        WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding));
     return SidecarReports.with(SidecarReports.healthy(), watch);
   }
 

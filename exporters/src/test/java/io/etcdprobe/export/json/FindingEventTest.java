@@ -125,7 +125,7 @@ class FindingEventTest {
         WatchReports.NOW.plusSeconds(second),
         "m1",
         0,
-        List.of(WatchReports.member("m1", 0)),
+        List.of(WatchReports.member("m1")),
         findings);
   }
 }

@@ -67,8 +67,7 @@ class WatchJsonTest {
             List.of(new Evidence(name, figure, name)),
             name);
     WatchReport report =
-        WatchReports.report(
-            name, List.of(WatchReports.member(name, Math.abs(figure))), List.of(finding));
+        WatchReports.report(name, List.of(WatchReports.member(name)), List.of(finding));
 
     JsonNode document = json(report);
 
@@ -143,8 +142,6 @@ class WatchJsonTest {
     }
     assertThat(blind.at("/members/0/latency")).isEmpty();
     JsonNode hostile = json(WatchReports.hostile());
-    assertThat(hostile.at("/members/0/risk").isNull()).isTrue();
-    assertThat(hostile.at("/members/1/risk").isNull()).isTrue();
     assertThat(hostile.at("/findings/0/evidence/infinite/value").isNull()).isTrue();
     assertThat(hostile.at("/findings/0/evidence/large/value").asDouble()).isEqualTo(1e300);
   }

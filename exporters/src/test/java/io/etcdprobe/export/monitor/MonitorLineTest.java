@@ -79,16 +79,15 @@ class MonitorLineTest {
   }
 
   @Property(tries = 300)
-  void shouldKeepTheFormWhateverNamesAndFiguresAre(@ForAll String name, @ForAll double figure) {
+  void shouldKeepTheFormWhateverNamesAre(@ForAll String name) {
     Finding finding =
         new Finding(name, Cause.CLOCK, Severity.WARNING, WatchReports.NOW, name, List.of(), name);
     WatchReport report =
-        WatchReports.report(
-            name, List.of(WatchReports.member(name, Math.abs(figure))), List.of(finding));
+        WatchReports.report(name, List.of(WatchReports.member(name)), List.of(finding));
 
     Map<String, String> figures = figures(plugin(CheckResult.of(report)));
 
-    assertThat(figures.containsKey("risk")).isEqualTo(Double.isFinite(figure));
+    assertThat(figures).containsEntry("warning", "1;;");
     assertThat(brief(CheckResult.of(report))).hasSizeLessThanOrEqualTo(80);
   }
 
@@ -100,7 +99,7 @@ class MonitorLineTest {
             "m1", cause, Severity.CRITICAL, WatchReports.NOW, "so it is", List.of(), "do that");
     CheckResult result =
         CheckResult.of(
-            WatchReports.report("m1", List.of(WatchReports.member("m1", 1)), List.of(finding)));
+            WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
 
     assertThat(brief(result)).isEqualTo("CRITICAL: m1 " + cause.text() + ": so it is");
     assertThat(plugin(result))
@@ -122,7 +121,6 @@ class MonitorLineTest {
         .containsEntry("critical", "2;;")
         .containsEntry("warning", "1;;")
         .containsEntry("term", "7;;")
-        .containsEntry("risk", "1440;;")
         .containsEntry("m2_put", "2.13s;;")
         .containsEntry("m2_fsync_p99", "1.02s;;")
         .doesNotContainKey("m3_put");
@@ -142,8 +140,7 @@ class MonitorLineTest {
 
   @Test
   void shouldHaveItsFiguresInTheSameOrderWhoeverIsTheRiskiest() {
-    List<MemberReport> members =
-        List.of(WatchReports.member("m1", 0), WatchReports.member("m2", 0));
+    List<MemberReport> members = List.of(WatchReports.member("m1"), WatchReports.member("m2"));
     WatchReport one = WatchReports.report("m1", members, List.of());
     WatchReport other = WatchReports.report("m1", members.reversed(), List.of());
 
@@ -195,9 +192,7 @@ class MonitorLineTest {
     assertThat(figures(plugin(CheckResult.of(Explanations.warningsOnly()))))
         .containsEntry("incidents", "1;;")
         .doesNotContainKey("elections");
-    assertThat(figures(plugin(CheckResult.of(WatchReports.blind())))).doesNotContainKey("risk");
-    assertThat(figures(plugin(CheckResult.of(WatchReports.healthy().of("nobody")))))
-        .doesNotContainKey("risk");
+    assertThat(figures(plugin(CheckResult.of(WatchReports.blind())))).doesNotContainKey("term");
   }
 
   /** Checks the line by the guidelines, and returns values and limits by labels. */

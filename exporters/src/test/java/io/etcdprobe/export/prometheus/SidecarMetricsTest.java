@@ -261,7 +261,7 @@ class SidecarMetricsTest {
     metrics.update(
         SidecarReports.with(
             SidecarReports.healthy(),
-            WatchReports.report("m3", List.of(WatchReports.member("m1", 0)), List.of())));
+            WatchReports.report("m3", List.of(WatchReports.member("m1")), List.of())));
 
     Scrape scrape = Scrape.of(metrics);
 
@@ -275,7 +275,7 @@ class SidecarMetricsTest {
     metrics.update(
         SidecarReports.with(
             SidecarReports.healthy(),
-            WatchReports.report("m1", List.of(WatchReports.member("m1", 0)), List.of())));
+            WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of())));
 
     assertThat(Scrape.of(metrics).text()).contains("member=\"m1\"").doesNotContain("m2\"", "m3\"");
   }

@@ -30,7 +30,6 @@ class ReachabilityLogTest {
             "leader",
             reachable,
             "3.4.23",
-            0,
             2,
             0,
             0,

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param role leader, follower, learner, candidate or unknown
  * @param reachable whether any source answered lately
  * @param version of its etcd
- * @param risk expected leadership losses a day, from its stalls, its role and the redundancy that
- *     is left
  * @param term its raft term
  * @param dbBytes size of its database
  * @param quotaBytes the limit of that size
@@ -35,7 +33,6 @@ public record MemberReport(
     String role,
     boolean reachable,
     @MaybeUnknown String version,
-    @MaybeUnknown double risk,
     @MaybeUnknown long term,
     @MaybeUnknown long dbBytes,
     @MaybeUnknown long quotaBytes,

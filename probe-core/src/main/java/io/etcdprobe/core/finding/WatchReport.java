@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the worst severity of the findings: ok, warning or critical; unknown if no member
  *     answers, or if nothing is found although test requests fail
  * @param cluster the cluster as a whole
- * @param members the watched members, riskiest first
+ * @param members the watched members, by worst finding, then by name
  * @param unwatched parts of the cluster that are not watched, and why
  * @param findings what is wrong, worst first. The same member and cause in the next report is the
  *     same finding

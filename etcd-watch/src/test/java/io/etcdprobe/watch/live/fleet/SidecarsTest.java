@@ -79,7 +79,6 @@ class SidecarsTest {
         "follower",
         true,
         "3.5.30",
-        0,
         2,
         1,
         2,

@@ -29,7 +29,6 @@ public final class FleetText {
   private static final int NARROWEST = 20;
   private static final int STATUS_COLUMNS = "critical".length();
   private static final int ANSWER_COLUMNS = "answer".length();
-  private static final int RISK_COLUMNS = "risk/day".length();
 
   private final FleetReport report;
   private final Page page;
@@ -76,7 +75,6 @@ public final class FleetText {
           TextWidth.padded("cluster", nameColumns)
               + cell("status", STATUS_COLUMNS)
               + cell("answer", ANSWER_COLUMNS)
-              + cell("risk/day", RISK_COLUMNS)
               + (room() > 0 ? " ".repeat(GAP) + "what is wrong" : ""));
       shown.forEach(this::row);
     }
@@ -114,8 +112,7 @@ public final class FleetText {
             + " ".repeat(GAP)
             + page.style().status(cluster.status(), status)
             + " ".repeat(STATUS_COLUMNS - status.length())
-            + right(known == null ? "-" : known.answering() + "/" + known.known(), ANSWER_COLUMNS)
-            + right(known == null ? "-" : Quantity.perDay(cluster.risk()), RISK_COLUMNS);
+            + right(known == null ? "-" : known.answering() + "/" + known.known(), ANSWER_COLUMNS);
     int left = room();
     String wrong = Page.printable(wrong(cluster));
     if (left > 0) {
@@ -133,7 +130,7 @@ public final class FleetText {
 
   /** The columns for the finding beside the figures; 0 if it has a separate line. */
   private int room() {
-    int figures = nameColumns + STATUS_COLUMNS + ANSWER_COLUMNS + RISK_COLUMNS + 4 * GAP;
+    int figures = nameColumns + STATUS_COLUMNS + ANSWER_COLUMNS + 3 * GAP;
     int left = page.style().width() - figures;
     return left >= NARROWEST ? left : 0;
   }

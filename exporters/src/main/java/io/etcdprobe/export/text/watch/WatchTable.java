@@ -39,14 +39,13 @@ final class WatchTable {
           latency("put", "put"),
           latency("read", "linearizable-read"),
           latency("fsync p99", "fsync-p99"),
-          new Column("db/quota", true, WatchTable::database),
-          new Column("risk/day", true, member -> Quantity.perDay(member.risk())));
+          new Column("db/quota", true, WatchTable::database));
 
   private static final String ROUND_TRIP = "round trip";
 
   /** Columns that are left out on a narrow page, the first of them first. */
   private static final List<String> DISPENSABLE =
-      List.of("version", "read", "db/quota", "put", "role", ROUND_TRIP, "risk/day");
+      List.of("version", "read", "db/quota", "put", "role", ROUND_TRIP);
 
   /** Smallest loss with a remark. */
   private static final double LEAST_LOSS = 0.001;

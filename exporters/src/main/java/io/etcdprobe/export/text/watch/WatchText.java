@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A watch report as text: the status in a sentence, the members, riskiest first, and the findings,
+ * A watch report as text: the status in a sentence, the members, worst first, and the findings,
  * worst first, with advice.
  */
 public final class WatchText {

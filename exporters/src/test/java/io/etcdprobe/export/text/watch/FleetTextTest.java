@@ -28,11 +28,11 @@ class FleetTextTest {
             CRITICAL at 2026-01-02 03:04:05Z: 300 clusters with 897 members: 1 critical, 1 unknown,
             298 ok
 
-            cluster  status    answer  risk/day  what is wrong
-            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2s
-            c2       unknown        -         -  not judged yet
-            c0       ok           3/3         0
-            c10      ok           3/3         0
+            cluster  status    answer  what is wrong
+            c1       critical     3/3  m1: disk stalls: an fdatasync took 1.2s
+            c2       unknown        -  not judged yet
+            c0       ok           3/3
+            c10      ok           3/3
             and 296 clusters in which nothing is wrong
             """);
   }
@@ -46,7 +46,7 @@ class FleetTextTest {
     assertThat(page)
         .contains(
             """
-            c1       critical     3/3         2  m1: disk stalls, while tar (backup.service) wrote 31 MB/s to t…
+            c1       critical     3/3  m1: disk stalls, while tar (backup.service) wrote 31 MB/s to the same de…
             """);
   }
 
@@ -70,8 +70,8 @@ class FleetTextTest {
     assertThat(page)
         .endsWith(
             """
-            cluster  status    answer  risk/day  what is wrong
-            c1       critical     3/3         2  m1: disk stalls: an fdatasync took 1.2s
+            cluster  status    answer  what is wrong
+            c1       critical     3/3  m1: disk stalls: an fdatasync took 1.2s
               the sidecar of m1: http://m1.c1:9579: no sidecar listens there: see that etcd-probe
               sidecar runs
             """);

@@ -113,8 +113,8 @@ class WatchLineTest {
 
   @Test
   void shouldSayWhoCameAndWhoWent() {
-    WatchReport two = of(WatchReports.member("m1", 0), WatchReports.member("m2", 0));
-    WatchReport others = of(WatchReports.member("m3", 0), WatchReports.member("m1", 0));
+    WatchReport two = of(WatchReports.member("m1"), WatchReports.member("m2"));
+    WatchReport others = of(WatchReports.member("m3"), WatchReports.member("m1"));
 
     assertThat(WatchLine.changes(two, others))
         .containsExactly(
@@ -124,7 +124,7 @@ class WatchLineTest {
 
   @Test
   void shouldKnowAMemberAgainThatHasToldItsNameMeanwhile() {
-    MemberReport known = WatchReports.member("m1", 0);
+    MemberReport known = WatchReports.member("m1");
     MemberReport unknown =
         new MemberReport(
             known.endpoint(),
@@ -133,7 +133,6 @@ class WatchLineTest {
             "unknown",
             false,
             "",
-            0,
             0,
             0,
             0,

@@ -33,10 +33,10 @@ class WatchTextTest {
             cdf818194e3a8c32; 3 of 3 members answer, quorum is 2 of 3; 1 leader change since
             the watch began
 
-            member  role      version      put    read  fsync p99       db/quota  risk/day
-            m1      leader    3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB     <0.01
-            m2      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
-            m3      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
+            member  role      version      put    read  fsync p99       db/quota
+            m1      leader    3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
+            m2      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
+            m3      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
 
             Nothing was found in fsync p99, linearizable read, put, serializable read,
             status of m1, m2, m3.
@@ -68,10 +68,10 @@ class WatchTextTest {
     assertThat(text(report, PLAIN))
         .contains(
             """
-            member  role          put  fsync p99       db/quota  round trip  risk/day
-            m1      leader    3.21ms       4ms  220 MB/2.1 GB           -     <0.01
-            m2      follower  3.21ms       4ms  220 MB/2.1 GB      310µs         0
-            m3      follower  3.21ms       4ms  220 MB/2.1 GB     12.3ms         0
+            member  role          put  fsync p99       db/quota  round trip
+            m1      leader    3.21ms       4ms  220 MB/2.1 GB           -
+            m2      follower  3.21ms       4ms  220 MB/2.1 GB      310µs
+            m3      follower  3.21ms       4ms  220 MB/2.1 GB     12.3ms
                     120 of 9000 segments lost; 3 silences over two heartbeat intervals, 1 of
                     them over the election timeout
             """);
@@ -103,12 +103,12 @@ class WatchTextTest {
             cdf818194e3a8c32; 2 of 3 members answer, quorum is 2 of 3; 1 leader change since
             the watch began
 
-            member  role      version      put    read  fsync p99       db/quota  risk/day
-            m2      leader    3.4.23    2.13s   12ms     1.02s  1.9 GB/2.1 GB      1440
+            member  role      version      put    read  fsync p99       db/quota
+            m2      leader    3.4.23    2.13s   12ms     1.02s  1.9 GB/2.1 GB
                     stalled twice in the last minute; no metrics:
                     https://m2.example:2379/metrics: timed out after 1s
             m3      unreachable: no metrics, status: m3.example:2379: connection refused
-            m1      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB         0
+            m1      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
 
             findings
               critical  m2: disk stalls, since 03:03:23 (42s ago)
@@ -158,11 +158,11 @@ class WatchTextTest {
 
   @Test
   void shouldGiveUpTheColumnsThatMatterLeastOnANarrowPage() {
-    assertThat(titles(80)).isEqualTo("member role version put read fsync p99 db/quota risk/day");
-    assertThat(titles(70)).isEqualTo("member role put read fsync p99 db/quota risk/day");
-    assertThat(titles(65)).isEqualTo("member role put fsync p99 db/quota risk/day");
-    assertThat(titles(50)).isEqualTo("member role put fsync p99 risk/day");
-    assertThat(titles(40)).isEqualTo("member role fsync p99 risk/day");
+    assertThat(titles(80)).isEqualTo("member role version put read fsync p99 db/quota");
+    assertThat(titles(60)).isEqualTo("member role put read fsync p99 db/quota");
+    assertThat(titles(55)).isEqualTo("member role put fsync p99 db/quota");
+    assertThat(titles(40)).isEqualTo("member role put fsync p99");
+    assertThat(titles(30)).isEqualTo("member role fsync p99");
   }
 
   private static String titles(int width) {
@@ -210,7 +210,7 @@ class WatchTextTest {
     WatchReport report =
         WatchReports.report(
             name,
-            List.of(WatchReports.member(name, 3), WatchReports.member(name + name, name, 0)),
+            List.of(WatchReports.member(name), WatchReports.member(name + name, name)),
             List.of(
                 new Finding(
                     name,

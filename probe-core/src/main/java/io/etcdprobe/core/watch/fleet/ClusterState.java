@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.fleet;
 
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
@@ -31,16 +30,6 @@ public record ClusterState(
   /** The status of the latest report; {@link WatchStatus#UNKNOWN} before the first one. */
   public WatchStatus status() {
     return report == null ? WatchStatus.UNKNOWN : report.status();
-  }
-
-  /** Expected leadership losses per day, of all members together. */
-  public double risk() {
-    return report == null
-        ? 0
-        : report.members().stream()
-            .mapToDouble(MemberReport::risk)
-            .filter(risk -> !Double.isNaN(risk))
-            .sum();
   }
 
   /** The worst finding that needs action. */

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Many clusters, the most urgent first: critical ones, those in which no member answers any more,
- * warnings, others without a visible member, then the rest. Among equals, those with a problem come
- * first, then those with the higher risk, then by name.
+ * Many clusters, the most urgent first. A fault that was seen comes before a cluster that cannot be
+ * reached, because that may be a problem of the network path to it, or a cluster that was retired.
+ * Among equals, those that cannot be watched properly come first, then the order is by name.
  *
  * @param time wall clock
  * @param clusters each name once
@@ -24,7 +24,6 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
   private static final Comparator<ClusterState> WORST_FIRST =
       Comparator.comparingInt((ClusterState cluster) -> -urgency(cluster))
           .thenComparing(cluster -> cluster.trouble().isEmpty())
-          .thenComparing(Comparator.comparingDouble(ClusterState::risk).reversed())
           .thenComparing(ClusterState::name);
 
   /** Takes a copy of the list. */
@@ -65,12 +64,12 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
   private static int urgency(ClusterState cluster) {
     return switch (cluster.status()) {
       case CRITICAL -> 4;
-      // If no member answers, the control plane or our path to it is probably down.
+      case WARNING -> 3;
+      // A cluster that stopped responding comes before one that was never seen.
       case UNKNOWN ->
           cluster.worst().filter(found -> found.severity() == Severity.CRITICAL).isPresent()
-              ? 3
+              ? 2
               : 1;
-      case WARNING -> 2;
       case OK -> 0;
     };
   }

@@ -25,9 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the report on a cluster at one moment: its members, the riskiest first, and its status.
- */
+/** Builds the report on a cluster at one moment: its members, worst first, and its status. */
 public final class ClusterReport {
 
   /** A few requests also fail in an ordinary election. */
@@ -65,11 +63,8 @@ public final class ClusterReport {
       cluster = status != null ? status.clusterId() : cluster;
     }
     members.sort(
-        Comparator.comparingDouble(
-                (MemberReport report) -> Double.isNaN(report.risk()) ? 0 : report.risk())
-            .reversed()
-            .thenComparing(
-                report -> MemberReports.worst(report.name(), findings), Comparator.reverseOrder())
+        Comparator.comparingInt(
+                (MemberReport report) -> -MemberReports.worst(report.name(), findings))
             .thenComparing(MemberReport::name));
     WatchReport.Cluster whole =
         new WatchReport.Cluster(

@@ -65,7 +65,6 @@ final class MemberReports {
         role(member, raft),
         reachable,
         status == null ? "" : status.version(),
-        risk(member, facts),
         raft != null ? raft.term() : status == null ? 0 : status.term(),
         status == null ? 0 : status.dbBytes(),
         quota(metrics, status),
@@ -73,12 +72,6 @@ final class MemberReports {
         troubles,
         note,
         window.knownTiming(member));
-  }
-
-  /** NaN if neither its disk nor any stall is visible. */
-  private static double risk(MemberWindow member, Facts facts) {
-    double risk = LeadershipRisk.lossesPerDay(member, facts);
-    return risk == 0 && !member.diskSeen() ? Double.NaN : risk;
   }
 
   private static long quota(@Nullable MetricsReading metrics, @Nullable StatusReading status) {

@@ -2,7 +2,10 @@ package io.etcdprobe.core.watch.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import java.time.Instant;
@@ -14,7 +17,7 @@ class FleetReportTest {
 
   private static final Instant NOW = Instant.EPOCH;
 
-  private static ClusterState cluster(String name, String id, WatchStatus status, double risk) {
+  private static ClusterState cluster(String name, String id, WatchStatus status) {
     MemberReport member =
         new MemberReport(
             "m1",
@@ -23,7 +26,6 @@ class FleetReportTest {
             "leader",
             true,
             "3.5.30",
-            risk,
             2,
             0,
             0,
@@ -46,25 +48,32 @@ class FleetReportTest {
         "");
   }
 
+  private static ClusterState unreachable(String name) {
+    Finding down =
+        new Finding("m1", Cause.MEMBER_DOWN, Severity.CRITICAL, NOW, "refused", List.of(), "");
+    ClusterState unknown = cluster(name, "6", WatchStatus.UNKNOWN);
+    return new ClusterState(name, Map.of(), unknown.summary(NOW).withFindings(List.of(down)), "");
+  }
+
   @Test
-  void shouldPutInFrontWhatNeedsSomebodyFirst() {
+  void ranksFaultsAboveUnreachableClusters() {
     FleetReport report =
         FleetReport.of(
             NOW,
             List.of(
-                cluster("quiet", "1", WatchStatus.OK, 0),
+                cluster("quiet", "1", WatchStatus.OK),
                 new ClusterState("new", Map.of(), null, ""),
-                cluster("risky", "2", WatchStatus.OK, 0.5),
-                cluster("warned", "3", WatchStatus.WARNING, 0),
-                cluster("b", "4", WatchStatus.CRITICAL, 1),
-                cluster("a", "5", WatchStatus.CRITICAL, 1),
-                cluster("worse", "6", WatchStatus.CRITICAL, 2)));
+                cluster("calm", "2", WatchStatus.OK),
+                cluster("warned", "3", WatchStatus.WARNING),
+                cluster("b", "4", WatchStatus.CRITICAL),
+                cluster("a", "5", WatchStatus.CRITICAL),
+                unreachable("a-lab")));
 
     assertThat(report.clusters())
         .extracting(ClusterState::name)
-        .containsExactly("worse", "a", "b", "warned", "new", "risky", "quiet");
+        .containsExactly("a", "b", "warned", "a-lab", "new", "calm", "quiet");
     assertThat(report.status()).isEqualTo(WatchStatus.CRITICAL);
-    assertThat(report.count(WatchStatus.UNKNOWN)).isEqualTo(1);
+    assertThat(report.count(WatchStatus.UNKNOWN)).isEqualTo(2);
     assertThat(report.members()).isEqualTo(6);
   }
 
@@ -74,9 +83,9 @@ class FleetReportTest {
         FleetReport.of(
             NOW,
             List.of(
-                cluster("a", "1", WatchStatus.OK, 0),
-                cluster("b", "2", WatchStatus.OK, 0),
-                cluster("c", "1", WatchStatus.OK, 0)));
+                cluster("a", "1", WatchStatus.OK),
+                cluster("b", "2", WatchStatus.OK),
+                cluster("c", "1", WatchStatus.OK)));
 
     assertThat(report.cluster("a").orElseThrow().trouble()).contains("same identifier as c");
     assertThat(report.cluster("c").orElseThrow().trouble()).contains("same identifier as a");

@@ -942,22 +942,6 @@ class ClusterJudgeTest {
     assertThat(one).hasSize(2);
   }
 
-  @Test
-  void shouldRankTheMemberHighestWhoseStallsCanCostTheLeadership() {
-    Samples leader = leader().healthy(50).fsync(1.5).healthy(10);
-    Samples steady = follower("m2").healthy(60);
-    Samples stalling = follower("m3").healthy(50).fsync(1.5).healthy(10);
-    ClusterWindow window = cluster(leader, steady, stalling);
-
-    double ofLeader = LeadershipRisk.lossesPerDay(window.members().get(0), Facts.of(window));
-    double ofSteady = LeadershipRisk.lossesPerDay(window.members().get(1), Facts.of(window));
-    double ofStalling = LeadershipRisk.lossesPerDay(window.members().get(2), Facts.of(window));
-
-    assertThat(ofSteady).isZero();
-    assertThat(ofLeader).isGreaterThan(ofStalling).isGreaterThan(500);
-    assertThat(ofStalling).isGreaterThan(100);
-  }
-
   /**
    * A link between followers carries no reads. Only etcd's smoothed value tells of it, and that
    * still falls when reads have been quick for a while.

@@ -172,9 +172,6 @@ class NotSeenTest {
     assertThat(report.members().stream().filter(MemberReport::diskUnseen))
         .extracting(MemberReport::name, member -> member.troubles().get(MemberReport.DISK))
         .containsExactly(tuple("m1", "gRPC alone"));
-    assertThat(report.members())
-        .extracting(MemberReport::name, MemberReport::risk)
-        .containsExactly(tuple("m1", Double.NaN), tuple("m2", 0.0), tuple("m3", 0.0));
   }
 
   private static WatchReport report(ClusterWindow cluster) {
