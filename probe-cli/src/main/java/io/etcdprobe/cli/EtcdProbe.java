@@ -1,6 +1,7 @@
 package io.etcdprobe.cli;
 
 import io.etcdprobe.cli.canstop.CanStopCommand;
+import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.compare.CompareCommand;
 import io.etcdprobe.cli.disk.DiskCommand;
@@ -24,6 +25,7 @@ import picocli.CommandLine.HelpCommand;
     description =
         "Checks whether a node's disk, processor or network endangers the etcd control plane.",
     subcommands = {
+      CheckCommand.class,
       DiskCommand.class,
       CompareCommand.class,
       IopingHelp.class,

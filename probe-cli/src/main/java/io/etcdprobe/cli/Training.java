@@ -63,7 +63,7 @@ public final class Training {
 
   private static int cluster(Path work) throws Exception {
     // Nobody listens at that address. Reading answers is only a small part of what is loaded.
-    int status = run("watch", "--once", "--for=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
+    int status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
     run("top", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
     sidecar(work);
     explain(work);

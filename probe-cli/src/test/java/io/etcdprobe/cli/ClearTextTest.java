@@ -28,9 +28,9 @@ class ClearTextTest {
         "explain --from=1h --prometheus=ADDRESS --token-file=FILE",
         "explain --from=1h --prometheus=ADDRESS --user=me --password-file=FILE",
         "explain --from=1h --prometheus=ADDRESS --header=X-Api-Key:hunter2",
-        "watch --once --sidecar=ADDRESS --user=me --password-file=FILE",
+        "check --sidecar=ADDRESS --user=me --password-file=FILE",
         "can-stop m1 --sidecar=ADDRESS --user=me --password-file=FILE",
-        "watch --once --for=1s --endpoints=ADDRESS --user=me --password-file=FILE",
+        "check --duration=1s --endpoints=ADDRESS --user=me --password-file=FILE",
         "top --endpoints=ADDRESS --user=me --password-file=FILE"
       })
   void usesTlsForCredentialsWhenTheSchemeIsLeftOut(String command) throws Exception {
@@ -42,7 +42,7 @@ class ClearTextTest {
       strings = {
         "explain --from=1h --prometheus=ADDRESS",
         "explain --from=1h --prometheus=http://ADDRESS --token-file=FILE",
-        "watch --once --sidecar=ADDRESS",
+        "check --sidecar=ADDRESS",
         "top --endpoints=http://ADDRESS --user=me --password-file=FILE"
       })
   void usesPlainHttpOnRequestOrWithoutCredentials(String command) throws Exception {

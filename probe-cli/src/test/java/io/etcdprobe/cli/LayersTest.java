@@ -57,6 +57,7 @@ class LayersTest {
 
   /** The features and their packages. If several packages match a class, the longest one wins. */
   private enum Feature {
+    CHECK("core.check", "export.text.check", "cli.check"),
     DISK("core.disk", "fsync.disk", "export.text.disk", "cli.disk", "cli.compare"),
     IOPING("core.disk.ioping", "fsync.ioping", "export.text.ioping", "cli.ioping"),
     WATCH(
@@ -106,6 +107,19 @@ class LayersTest {
 
   private static final List<Allowed> EXCEPTIONS =
       List.of(
+          new Allowed(
+              Feature.CHECK,
+              List.of(
+                  "core.watch",
+                  "watch.live.loop",
+                  "export.text.watch",
+                  "cli.watch",
+                  "cli.fleet",
+                  "core.canstop",
+                  "core.disk",
+                  "fsync.disk",
+                  "export.text.disk"),
+              "check runs a short watch or a short disk test, and summarizes the result"),
           new Allowed(
               Feature.CANSTOP,
               List.of("watch.live.loop", "core.watch.sidecar", "core.watch.fleet", "cli.fleet"),

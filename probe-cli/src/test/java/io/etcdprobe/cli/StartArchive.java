@@ -163,7 +163,7 @@ final class StartArchive {
           List.of(
               List.of("disk", "--count=50", "--rate=max", "--warmup=0s", arguments[0]),
               List.of("ioping", "-c", "2", "-i", "0", arguments[0]),
-              List.of("watch", "--once", "--for=1s", "--timeout=200ms", nobody),
+              List.of("check", "--duration=1s", "--timeout=200ms", nobody),
               List.of("sidecar", "--check-config", nobody))) {
         Main.run(words.toArray(String[]::new), System.out, System.err);
       }

@@ -110,21 +110,19 @@ public class UsageTest {
         "3|disk --format=nagios --size=0 .|--size: 0 bytes is not between",
         "3|disk --format Nagios --unknown .|Unknown option: '--unknown'",
         "3|disk --format=nagios /no/such|/no/such",
-        "3|watch --format=nagios|--format nagios is one verdict; give --once as well",
-        "2|watch --format=npd|--format npd is one verdict; give --once as well",
-        "2|watch --once --format=npd --for=10s|--format npd must end within 5s, and this measures",
+        "3|watch --format=nagios|--format nagios prints one verdict. Use etcd-probe check",
+        "2|watch --format=npd|--format npd prints one verdict. Use etcd-probe check",
+        "2|check --format=npd --duration=10s|--format npd must end within 5s, and this measures",
         "2|disk --format=npd --duration=60s .|--format npd must end within 5s, and this measures",
         "2|disk --format=npd --like=a:1 .|--format npd must end within 5s, and this measures",
         "2|preflight run --format=npd --members=a,b --token-file=/no|--format npd must end within"
             + " 5s",
-        "3|watch --sidecar=a:1 --format=nagios|--sidecar gives one verdict; give --once as well",
-        "3|watch --once --sidecar=a:1 --for=5s --format=nagios|--for and --sidecar: the sidecar"
+        "3|check --sidecar=a:1 --duration=5s --format=nagios|--duration does not work with --sidecar"
             + " has",
-        "3|watch --once --local --record=r --format=nagios|--record is for the whole cluster",
         "3|explain --format=nagios /no/log|/no/log does not exist",
-        "3|watch --once --sidecar=ftp://a:1 --format=nagios|--sidecar: ",
-        "3|watch --once --sidecar=127.0.0.1:1 --format=nagios|no sidecar listens there",
-        "3|watch --once --sidecar=127.0.0.1:1 --cacert=/no/ca --format=nagios|UNKNOWN: the CA file"
+        "3|check --sidecar=ftp://a:1 --format=nagios|--sidecar: ",
+        "3|check --sidecar=127.0.0.1:1 --format=nagios|no sidecar listens there",
+        "3|check --sidecar=127.0.0.1:1 --cacert=/no/ca --format=nagios|UNKNOWN: the CA file"
             + " /no/ca does not exist"
       })
   void shouldTellAMonitoringSystemInItsOwnFormWhatIsWrong(
@@ -164,7 +162,7 @@ public class UsageTest {
         "watch --metrics-endpoints http://me:hunter2,x@host",
         "watch --metrics-endpoints 127.0.0.1:2379=http://me:hunter2@host",
         "watch --endpoints http://me:hunter2,x@host",
-        "watch --sidecar http://me:hunter2@host",
+        "check --sidecar http://me:hunter2@host",
         "watch --endpoint=http://me:hunter2@host",
         "watch http://me:hunter2@host",
         "watch --format nagios --timeout http://me:hunter2@host",

@@ -145,7 +145,7 @@ class LauncherIT {
   void shouldTellAMonitoringSystemOnStandardOutput(String format) throws Exception {
     Files.delete(home.resolve("lib/files"));
 
-    Said said = run(Map.of(), launcher(), "watch", "--once", format);
+    Said said = run(Map.of(), launcher(), "check", format);
 
     assertThat(said.out).startsWith("UNKNOWN: ").contains("lib/files is missing").hasLineCount(1);
     assertThat(said.err).isEmpty();

@@ -36,7 +36,7 @@ class LibrariesIT {
             etcdctl user add root:secret
             etcdctl auth enable
             echo secret >password
-            "$2" watch --once --for=20s --endpoints=$url --cacert=ca.crt --user=root --password-file=password || true
+            "$2" check --duration=20s --endpoints=$url --cacert=ca.crt --user=root --password-file=password || true
             zstd -q member.log
             "$2" explain member.log.zst || true
             xz -9 member.log

@@ -242,7 +242,7 @@ class PeersIT {
         net.in(
             leader,
             program
-                + " watch --once --for=20s --format=json --endpoints="
+                + " check --duration=20s --format=json --endpoints="
                 + client(leader)
                 + " || :");
     List<String> complaints = new ArrayList<>();
@@ -265,10 +265,7 @@ class PeersIT {
   private static String verdict(Namespaces net, String leader) throws Exception {
     return net.in(
         leader,
-        program
-            + " watch --once --format=json --sidecar=http://"
-            + address(leader)
-            + ":9579 2>&1 || :");
+        program + " check --format=json --sidecar=http://" + address(leader) + ":9579 2>&1 || :");
   }
 
   private static long etcd(Process member) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
 import io.etcdprobe.core.disk.DiskReport;
@@ -37,6 +38,10 @@ import java.util.List;
  * @param <R> the record
  */
 public record DocumentType<R extends Record>(String name, Class<R> type) {
+
+  /** The results of {@code etcd-probe check}. */
+  public static final DocumentType<CheckReport> CHECK =
+      new DocumentType<>("check", CheckReport.class);
 
   /** The results of {@code etcd-probe disk}. */
   public static final DocumentType<DiskReport> DISK = new DocumentType<>("disk", DiskReport.class);
@@ -86,8 +91,8 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   /** All kinds. */
   public static final List<DocumentType<?>> ALL =
       List.of(
-          DISK, COMPARE, PREFLIGHT, EXPLAIN, TOP, WATCH, FLEET, SIDECAR, FINDINGS, HEATMAP, EVENT,
-          CAN_STOP);
+          CHECK, DISK, COMPARE, PREFLIGHT, EXPLAIN, TOP, WATCH, FLEET, SIDECAR, FINDINGS, HEATMAP,
+          EVENT, CAN_STOP);
 
   /** Name and version of the format, such as {@code etcd-probe/disk/v1}. */
   public String schema() {

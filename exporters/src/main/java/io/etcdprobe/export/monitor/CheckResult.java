@@ -1,5 +1,6 @@
 package io.etcdprobe.export.monitor;
 
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchReport;
@@ -26,6 +27,18 @@ public record CheckResult(
   /** The result if there is no report. */
   public static CheckResult unknown(String reason) {
     return new CheckResult(WatchStatus.UNKNOWN, reason, reason, List.of());
+  }
+
+  /** Returns the result of {@code check}. */
+  public static CheckResult of(CheckReport report) {
+    WatchReport watch = report.watch();
+    return watch != null
+        ? of(watch)
+        : new CheckResult(
+            report.status(),
+            report.headline(),
+            report.headline() + ". " + report.next(),
+            List.of());
   }
 
   /** The result of {@code disk}. */

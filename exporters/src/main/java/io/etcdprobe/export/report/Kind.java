@@ -18,6 +18,8 @@ record Kind(String schema, String command, Reader reader) {
   /** All kinds. */
   static final List<Kind> ALL =
       List.of(
+          new Kind(DocumentType.CHECK.schema(), "check", CheckChapter::read),
+          new Kind(DocumentType.WATCH.schema(), "", CheckChapter::readWatch),
           new Kind(DocumentType.DISK.schema(), "disk", DiskChapter::read),
           new Kind(DocumentType.PREFLIGHT.schema(), "preflight run", PreflightChapter::read),
           new Kind(DocumentType.EXPLAIN.schema(), "explain", ExplainChapter::read),

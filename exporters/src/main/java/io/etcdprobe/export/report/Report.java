@@ -1,6 +1,7 @@
 package io.etcdprobe.export.report;
 
 import gg.jte.Content;
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.html.StyleSheet;
 import io.etcdprobe.export.html.Templates;
@@ -52,6 +53,12 @@ public final class Report {
    */
   public Report add(String source, ResultObject result) throws ResultException {
     parts.add(new Part("r" + (parts.size() + 1), source, Kind.read(result)));
+    return this;
+  }
+
+  /** Adds the result of a check that has just run. */
+  public Report add(CheckReport check) {
+    parts.add(new Part("r" + (parts.size() + 1), "etcd-probe check", new CheckChapter(check)));
     return this;
   }
 

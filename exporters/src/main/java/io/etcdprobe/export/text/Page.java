@@ -141,7 +141,8 @@ public record Page(Appendable out, Style style) {
     return UNPRINTABLE.matcher(text).replaceAll("?");
   }
 
-  static List<String> wrap(String text, int width) {
+  /** Breaks a text into lines of at most {@code width} columns. */
+  public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     int used = 0;

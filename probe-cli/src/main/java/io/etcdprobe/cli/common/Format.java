@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.common;
 
+import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.WatchReport;
@@ -8,6 +9,7 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.monitor.MonitorLine;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.check.CheckText;
 import io.etcdprobe.export.text.disk.DiskText;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.export.text.preflight.PreflightText;
@@ -54,6 +56,19 @@ public enum Format {
       case nagios -> MonitorLine.plugin(forMonitors.get(), out);
       case npd -> MonitorLine.brief(forMonitors.get(), out);
     }
+  }
+
+  /**
+   * Prints the result of {@code check}.
+   *
+   * @throws IOException if the result cannot be written
+   */
+  public void print(CheckReport report, Style style, PrintStream out) throws IOException {
+    print(
+        () -> CheckText.render(report, style, ZoneId.systemDefault(), out),
+        () -> DocumentType.CHECK.writeLine(report, out),
+        () -> CheckResult.of(report),
+        out);
   }
 
   /**

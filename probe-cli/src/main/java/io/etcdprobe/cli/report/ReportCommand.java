@@ -9,12 +9,12 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.export.report.Report;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Writes results as one page for others: another team, a ticket, a vendor.",
       "",
-      "Each FILE is from --output of disk, preflight run or explain, or from a sidecar's"
+      "Each FILE is from --output of check, disk, preflight run or explain, or from a sidecar's"
           + " /api/v1/heatmap. The page needs no network and no scripts.",
       ""
     },
@@ -53,9 +53,8 @@ public final class ReportCommand extends ProbeCommand {
   @Option(
       names = "--format",
       paramLabel = ReportFormat.NAMES,
-      defaultValue = "html",
-      description = "a page for a browser, or a text for a ticket (default: ${DEFAULT-VALUE})")
-  private ReportFormat form;
+      description = "the format (default: by the extension of --output, else html)")
+  private @Nullable ReportFormat format;
 
   @Override
   public Integer call() throws UsageException, ProbeException, IOException {
@@ -63,7 +62,11 @@ public final class ReportCommand extends ProbeCommand {
     for (Path file : files) {
       ResultFile.read(file, result -> report.add(String.valueOf(file.getFileName()), result));
     }
-    byte[] document = form.of(report).getBytes(StandardCharsets.UTF_8);
+    ReportFormat form =
+        format != null
+            ? format
+            : Optional.ofNullable(output).flatMap(ReportFormat::of).orElse(ReportFormat.html);
+    byte[] document = form.render(report);
     if (output != null && output.toString().equals("-")) {
       System.out.write(document);
       System.out.flush();
@@ -72,7 +75,7 @@ public final class ReportCommand extends ProbeCommand {
       }
       return ExitStatus.OK;
     }
-    Path path = output == null ? newName(report) : output;
+    Path path = output == null ? newName(report, form) : output;
     try (OutputFile file = OutputFile.create("--output", path)) {
       file.stream().write(document);
       file.keep();
@@ -82,7 +85,7 @@ public final class ReportCommand extends ProbeCommand {
   }
 
   /** A name with the day of the latest result that no file has yet. */
-  private Path newName(Report report) throws UsageException {
+  private Path newName(Report report, ReportFormat form) throws UsageException {
     String name = "etcd-probe-report-" + report.latest().atOffset(ZoneOffset.UTC).toLocalDate();
     for (int number = 1; number <= MOST_OF_A_DAY; number++) {
       Path path = Path.of(name + (number == 1 ? "" : "-" + number) + "." + form.extension());

@@ -1,38 +1,38 @@
 package io.etcdprobe.cli.report;
 
 import io.etcdprobe.export.report.Report;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
 
-/** The form of a report. The names are what the user types. */
-enum ReportFormat {
+/** The format of a report. The names are what the user types. */
+public enum ReportFormat {
   /** A page for a browser. */
-  html("html") {
-    @Override
-    String of(Report report) {
-      return report.html();
-    }
-  },
-
+  html,
   /** A text for a ticket. */
-  markdown("md") {
-    @Override
-    String of(Report report) {
-      return report.markdown();
-    }
-  };
+  markdown;
 
-  /** All forms, as the help lists them. */
+  /** All formats, as the help lists them. */
   static final String NAMES = "html|markdown";
 
-  private final String extension;
-
-  ReportFormat(String extension) {
-    this.extension = extension;
+  /** Returns the format that a file's extension names, in any case. */
+  public static Optional<ReportFormat> of(Path file) {
+    String name = file.toString().toLowerCase(Locale.ROOT);
+    if (name.endsWith(".html") || name.endsWith(".htm")) {
+      return Optional.of(html);
+    }
+    return name.endsWith(".md") || name.endsWith(".markdown")
+        ? Optional.of(markdown)
+        : Optional.empty();
   }
 
-  /** The end of a file's name. */
   String extension() {
-    return extension;
+    return this == html ? "html" : "md";
   }
 
-  abstract String of(Report report);
+  /** Returns the report as UTF-8. */
+  public byte[] render(Report report) {
+    return (this == html ? report.html() : report.markdown()).getBytes(StandardCharsets.UTF_8);
+  }
 }

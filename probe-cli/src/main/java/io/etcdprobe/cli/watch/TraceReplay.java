@@ -26,18 +26,11 @@ final class TraceReplay {
       long start = System.nanoTime();
       while (true) {
         output.show(step.report(), step.evaluation());
-        Replay.Step next;
-        try {
-          next = replay.next();
-        } catch (IOException truncated) {
-          output.end(step.report(), step.evaluation());
-          throw truncated;
-        }
+        Replay.Step next = replay.next();
         if (next == null
             || stop.await(
                 realTime ? start + next.elapsedNanos() - System.nanoTime() : 0,
                 TimeUnit.NANOSECONDS)) {
-          output.end(step.report(), step.evaluation());
           return step.report();
         }
         step = next;

@@ -24,8 +24,6 @@ final class WatchOutput implements AutoCloseable {
 
   /** When reports are printed. */
   enum Mode {
-    /** Only the last one. */
-    ONCE,
     /** As they come, on a screen that is redrawn if there is a terminal. */
     LIVE,
     /** As they come, line by line. */
@@ -34,7 +32,6 @@ final class WatchOutput implements AutoCloseable {
 
   private final PrintStream out = System.out;
   private final Format format;
-  private final boolean once;
   private final @Nullable WhyText why;
   private final WatchRecord record;
   private final Style style;
@@ -43,7 +40,6 @@ final class WatchOutput implements AutoCloseable {
 
   WatchOutput(Format format, Mode mode, boolean noColor, boolean why, WatchRecord record) {
     this.format = format;
-    this.once = mode == Mode.ONCE;
     this.why = why ? new WhyText() : null;
     this.record = record;
     style = Screen.style(noColor);
@@ -53,12 +49,9 @@ final class WatchOutput implements AutoCloseable {
         live ? new WatchScreen(out, style, ZoneId.systemDefault(), Terminal.STDOUT::rows) : null;
   }
 
-  /** Shows the latest report, unless only the last one is printed. */
+  /** Shows the latest report. */
   void show(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
-    if (once) {
-      return;
-    }
     record.take(report);
     if (format == Format.text) {
       showText(report);
@@ -80,20 +73,6 @@ final class WatchOutput implements AutoCloseable {
     } else {
       WatchLine.changes(before, report).forEach(out::println);
     }
-  }
-
-  /** Prints the report of a run that prints only one ({@code --once}). */
-  void end(WatchReport report, @Nullable Evaluation evaluation) throws IOException, ProbeException {
-    if (!once) {
-      return;
-    }
-    record.take(report);
-    format.print(report, style, out);
-    if (why != null && evaluation != null) {
-      out.println();
-      WhyText.lines(evaluation).forEach(out::println);
-    }
-    check();
   }
 
   private void check() throws ProbeException {

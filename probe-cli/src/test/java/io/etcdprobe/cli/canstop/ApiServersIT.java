@@ -22,7 +22,7 @@ class ApiServersIT {
 
   private static String watch(String... options) {
     return ProbeProcess.inside(
-            Stream.concat(Stream.of("watch", "--once"), Stream.of(options)).toArray(String[]::new))
+            Stream.concat(Stream.of("check"), Stream.of(options)).toArray(String[]::new))
         .out();
   }
 

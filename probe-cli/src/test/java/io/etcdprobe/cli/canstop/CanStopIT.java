@@ -147,8 +147,7 @@ class CanStopIT {
 
       assertThat(result.status()).isEqualTo(2);
       assertThat(result.out()).contains("the peer certificate of m2 expired at 2021-01-01");
-      Result watched =
-          ProbeProcess.inside("watch", "--once", "--endpoints=" + cluster.member(0).endpoint());
+      Result watched = ProbeProcess.inside("check", "--endpoints=" + cluster.member(0).endpoint());
       assertThat(watched.status()).isEqualTo(2);
       assertThat(watched.out()).contains("m2: certificate expiry");
     }
@@ -176,7 +175,7 @@ class CanStopIT {
         Result result = ProbeProcess.inside("can-stop", member, "--endpoints=" + balancer);
         assertThat(result.out()).startsWith("yes: " + member + ": 2 of 3 voting members remain");
       }
-      assertThat(ProbeProcess.inside("watch", "--once", "--endpoints=" + balancer).out())
+      assertThat(ProbeProcess.inside("check", "--endpoints=" + balancer).out())
           .contains("m1", "m2", "m3");
     }
   }

@@ -50,7 +50,7 @@ class FleetCommandIT {
               + "modules:\n  - {name: plain, targets: ['127.0.0.1:*']}\n");
 
       ProbeProcess watch =
-          ProbeProcess.start(scratch, List.of(), "watch", "--fleet=" + file, "--once", "--for=9s");
+          ProbeProcess.start(scratch, List.of(), "check", "--fleet=" + file, "--duration=9s");
       int port = FreePorts.one();
       ProbeProcess sidecar =
           ProbeProcess.start(

@@ -125,7 +125,7 @@ class SeparateVolumesIT {
     sidecar.until(
         "it reports only the WAL's free space",
         () ->
-            ProbeProcess.inside("watch", "--once", "--format=json", "--sidecar=" + url(sidecar))
+            ProbeProcess.inside("check", "--format=json", "--sidecar=" + url(sidecar))
                 .out()
                 .matches("(?s).*\"data_bytes\": ?null,\\s*\"wal_bytes\": ?[0-9].*"));
   }

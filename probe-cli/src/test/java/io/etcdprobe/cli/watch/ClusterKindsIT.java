@@ -249,7 +249,7 @@ class ClusterKindsIT {
 
   private static String[] words(String endpoint, String... options) {
     List<String> words =
-        new ArrayList<>(List.of("watch", "--once", "--format=json", "--endpoints=" + endpoint));
+        new ArrayList<>(List.of("check", "--format=json", "--endpoints=" + endpoint));
     words.addAll(List.of(options));
     return words.toArray(String[]::new);
   }

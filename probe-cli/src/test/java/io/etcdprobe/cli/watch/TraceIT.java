@@ -61,7 +61,7 @@ class TraceIT {
     assertThat(verdicts(replay)).isEqualTo(verdicts(live));
     assertThat(replay.status()).isEqualTo(live.status());
     Path cut = Files.writeString(scratch.resolve("cut"), Files.readString(trace) + "{\"window\":{");
-    Result partial = ProbeProcess.inside("watch", "--replay=" + cut, "--once");
+    Result partial = ProbeProcess.inside("watch", "--replay=" + cut);
     assertThat(partial.status()).isEqualTo(3);
     assertThat(partial.out()).contains("CRITICAL");
     assertThat(partial.errLines()).singleElement().asString().contains("is truncated");

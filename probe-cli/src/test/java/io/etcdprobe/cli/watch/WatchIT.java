@@ -51,9 +51,8 @@ class WatchIT {
         ProbeProcess.start(
             scratch,
             List.of(),
-            "watch",
-            "--once",
-            "--for=20s",
+            "check",
+            "--duration=20s",
             "--format=json",
             "--endpoints",
             cluster.endpoints());
@@ -138,9 +137,8 @@ class WatchIT {
       String nobody = "http://127.0.0.1:1";
       Result result =
           ProbeProcess.inside(
-              "watch",
-              "--once",
-              "--for=8s",
+              "check",
+              "--duration=8s",
               "--timeout=1s",
               "--endpoints",
               cluster.url(0) + "," + nobody + ",http://no-such-host.invalid:2379");
@@ -159,7 +157,7 @@ class WatchIT {
   void shouldNotCallItWellWhereNobodyAnswersOverGrpc() throws Exception {
     String metrics = "http://127.0.0.1:" + FreePorts.one();
     try (EtcdCluster _ = new EtcdCluster(data, 1, "--listen-metrics-urls=" + metrics)) {
-      Result result = ProbeProcess.inside("watch", "--once", "--for=8s", "--endpoints", metrics);
+      Result result = ProbeProcess.inside("check", "--duration=8s", "--endpoints", metrics);
 
       assertThat(result.text())
           .contains("UNKNOWN", "1 of 1 member answers", "serves HTTP but not gRPC");
@@ -172,7 +170,7 @@ class WatchIT {
   @Test
   void shouldWriteNothingWhenItIsToldTo() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
-      String[] common = {"watch", "--once", "--for=8s", "--format=json", "--endpoints"};
+      String[] common = {"check", "--duration=8s", "--format=json", "--endpoints"};
       List<String> readOnly = new ArrayList<>(List.of(common));
       readOnly.addAll(List.of(cluster.url(0), "--no-writes"));
 
@@ -212,8 +210,7 @@ class WatchIT {
   void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variable, String reason)
       throws Exception {
     Result result =
-        ProbeProcess.start(scratch, List.of("env", variable), "watch", "--once", "--for=1s")
-            .await();
+        ProbeProcess.start(scratch, List.of("env", variable), "check", "--duration=1s").await();
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.errLines()).hasSize(1);
@@ -235,7 +232,7 @@ class WatchIT {
             "--listen-client-urls=http://127.0.0.1:{port},http://[::1]:{port}",
             "--advertise-client-urls=http://[::1]:{port}")) {
       String ipv6 = cluster.url(0).replace("127.0.0.1", "[::1]");
-      String[] watch = {"watch", "--once", "--for=8s", "--format=json"};
+      String[] watch = {"check", "--duration=8s", "--format=json"};
       List<ProbeProcess> watches = new ArrayList<>();
       for (String endpoint : List.of(cluster.url(0), ipv6)) {
         watches.add(
@@ -267,7 +264,7 @@ class WatchIT {
         new EtcdCluster(data, 2, "--advertise-client-urls=http://etcd_2:{port}")) {
       Result result =
           ProbeProcess.inside(
-              "watch", "--once", "--for=8s", "--format=json", "--endpoints=" + cluster.url(0));
+              "check", "--duration=8s", "--format=json", "--endpoints=" + cluster.url(0));
 
       assertThat(result.err()).isEmpty();
       JsonNode first = new ObjectMapper().readTree(result.out()).at("/members");
@@ -285,7 +282,7 @@ class WatchIT {
 
       Result result =
           ProbeProcess.inside(
-              "watch", "--once", "--for=3s", "--timeout=30s", "--no-discover", endpoints);
+              "check", "--duration=3s", "--timeout=30s", "--no-discover", endpoints);
 
       assertThat(result.status()).as(result.out()).isEqualTo(3);
     }

@@ -16,8 +16,7 @@ class WatchUsageTest {
   @Test
   void shouldBeUnknownWhenNobodyAnswers() {
     Result result =
-        ProbeProcess.inside(
-            "watch", "--once", "--for=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
+        ProbeProcess.inside("check", "--duration=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.text()).contains("UNKNOWN").contains("unreachable");
@@ -47,7 +46,7 @@ class WatchUsageTest {
         "--endpoints=::1:2379|an IPv6 address is written in brackets, like http://[::1]:2379"
       })
   void shouldRefuseInOneLine(String options, String reason) {
-    List<String> words = new ArrayList<>(List.of("watch", "--once", "--for=1s"));
+    List<String> words = new ArrayList<>(List.of("check", "--duration=1s"));
     words.addAll(List.of(options.split(" ", -1)));
 
     Result result = ProbeProcess.inside(words.toArray(String[]::new));

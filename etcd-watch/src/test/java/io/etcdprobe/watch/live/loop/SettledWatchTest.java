@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a watch with one verdict may end, as {@code watch --once} does. */
+/** When a watch with one verdict may end, as {@code check} does. */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class SettledWatchTest {
 

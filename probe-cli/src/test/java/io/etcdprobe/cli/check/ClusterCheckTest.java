@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.watch;
+package io.etcdprobe.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,20 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When the last report of {@code watch --once} is a verdict. */
-class WatchCommandTest {
+/** When the last report of {@code check} is a verdict. */
+class ClusterCheckTest {
 
   @Test
-  void shouldNotSayOkWhileAnAddedVoterHasNotStarted() {
+  void doesNotSayOkWhileAnAddedVoterHasNotStarted() {
     assertThatThrownBy(
-            () -> WatchCommand.checkComplete(report(WatchStatus.OK, Kind.NEVER_STARTED, false)))
-        .hasMessage("no verdict: m4 was added and has not started yet; give a longer --for");
+            () -> ClusterCheck.requireComplete(report(WatchStatus.OK, Kind.NEVER_STARTED, false)))
+        .hasMessage(
+            "no verdict, because m4 was added and has not started yet. Use a longer --duration");
   }
 
   @ParameterizedTest
   @CsvSource({"OK, NEVER_STARTED, true", "OK, NOT_GIVEN, false", "WARNING, NEVER_STARTED, false"})
-  void shouldGiveTheVerdictOtherwise(WatchStatus status, Kind kind, boolean learner) {
-    assertThatCode(() -> WatchCommand.checkComplete(report(status, kind, learner)))
+  void givesTheVerdictOtherwise(WatchStatus status, Kind kind, boolean learner) {
+    assertThatCode(() -> ClusterCheck.requireComplete(report(status, kind, learner)))
         .doesNotThrowAnyException();
   }
 
@@ -34,9 +35,9 @@ class WatchCommandTest {
   void doesNotSayOkBeforeATestWriteHasFinished() {
     WatchReport unwritten = report(WatchStatus.OK, Kind.NOT_GIVEN, false);
 
-    assertThatThrownBy(() -> WatchCommand.checkWritten(unwritten, true))
+    assertThatThrownBy(() -> ClusterCheck.requireWritten(unwritten, true))
         .hasMessageContaining("no test write has finished yet");
-    assertThatCode(() -> WatchCommand.checkWritten(unwritten, false)).doesNotThrowAnyException();
+    assertThatCode(() -> ClusterCheck.requireWritten(unwritten, false)).doesNotThrowAnyException();
   }
 
   private static WatchReport report(WatchStatus status, Kind kind, boolean learner) {

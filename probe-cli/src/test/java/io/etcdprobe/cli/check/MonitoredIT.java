@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.watch;
+package io.etcdprobe.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code watch --once} for monitoring systems, on real members and with a real sidecar. */
+/** {@code check} for monitoring systems, on real members and with a real sidecar. */
 class MonitoredIT {
 
   private static final Pattern LISTENS = Pattern.compile("listening on (\\S+)");
@@ -153,8 +153,7 @@ class MonitoredIT {
   }
 
   private static String[] words(String... arguments) {
-    return Stream.concat(Stream.of("watch", "--once"), Arrays.stream(arguments))
-        .toArray(String[]::new);
+    return Stream.concat(Stream.of("check"), Arrays.stream(arguments)).toArray(String[]::new);
   }
 
   private static Result onceHealthy(String... arguments) {

@@ -1,0 +1,212 @@
+package io.etcdprobe.cli.check;
+
+import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.Deadline;
+import io.etcdprobe.cli.common.Display;
+import io.etcdprobe.cli.common.DurationText;
+import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.common.FaultsException;
+import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.LibraryLogs;
+import io.etcdprobe.cli.common.OutputAudience;
+import io.etcdprobe.cli.common.ProbeCommand;
+import io.etcdprobe.cli.common.StopSignals;
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.fleet.FleetWatch;
+import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.cli.watch.ClusterArguments;
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.ClusterChecklist;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.export.monitor.CheckResult;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.http.SidecarHttp;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code etcd-probe check}: one verdict on a cluster, or on a machine that has no etcd yet. */
+@Command(
+    name = "check",
+    description = {
+      "Checks the etcd on this node in about five seconds. It stores nothing in etcd.",
+      "On a machine without etcd, it checks the machine as a future member.",
+      ""
+    },
+    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN, or wrong usage"})
+public final class CheckCommand extends ProbeCommand {
+
+  private static final Duration LONGEST = Duration.ofSeconds(10);
+  private static final Duration FLEET_ROUND = Duration.ofSeconds(5);
+
+  private static final Set<String> WITH_FLEET =
+      Set.of("--fleet", "--duration", "--format", "--no-color", "--verbose");
+
+  private static final Set<String> WITH_SIDECAR =
+      Set.of(
+          "--sidecar",
+          "--local",
+          "--format",
+          "--output",
+          "--no-color",
+          "--verbose",
+          "--cacert",
+          "--cert",
+          "--key",
+          "--server-name",
+          "--user",
+          "--password-file",
+          "--timeout");
+
+  @Mixin private final ClusterArguments cluster = new ClusterArguments();
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationText.class,
+      description = "how long to check at most (default: 10s)")
+  private @Nullable Duration duration;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "also save the result as .html, .md or .json")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--format",
+      paramLabel = Format.NAMES,
+      defaultValue = "text",
+      description = "what to print (default: ${DEFAULT-VALUE})")
+  private Format format;
+
+  @Option(
+      names = "--sidecar",
+      paramLabel = "URL",
+      description =
+          "print the latest report of a sidecar instead; certificates and user are then for the"
+              + " sidecar")
+  private @Nullable String sidecar;
+
+  @Option(
+      names = "--local",
+      description = "report only this node's member, or the one at the first endpoint")
+  private boolean local;
+
+  @Option(
+      names = "--fleet",
+      paramLabel = "FILE|DIR",
+      description = "check all clusters that a file or directory lists")
+  private @Nullable Path fleet;
+
+  @Mixin private final Display display = new Display();
+
+  @Spec private CommandSpec command;
+
+  private final CountDownLatch stop = new CountDownLatch(1);
+
+  @Override
+  public Integer call() throws Exception {
+    LibraryLogs.silence();
+    CarrierWatchdog.start();
+    if (fleet != null) {
+      return check(fleet);
+    }
+    if (sidecar != null) {
+      allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
+    }
+    if (duration != null) {
+      new OutputAudience(format).checkTime(duration, "use --duration 3s, or better --sidecar");
+    }
+    ClusterCheck check = new ClusterCheck(localOnly(), stop);
+    try (Deadline deadline = Deadline.start(format, stop::countDown, () -> knownSoFar(check));
+        ResultPage page = output == null ? null : ResultPage.create(output)) {
+      CheckReport report = sidecar != null ? ask(sidecar) : check(check);
+      deadline.answer(ExitStatus.of(report.status()));
+      format.print(report, display.style(), System.out);
+      if (page != null) {
+        page.write(report);
+      }
+      if (System.out.checkError()) {
+        throw new ProbeException("standard output is closed or full");
+      }
+      return ExitStatus.of(report.status());
+    }
+  }
+
+  private CheckReport check(ClusterCheck check) throws Exception {
+    Settings settings = cluster.settings();
+    StopSignals.handle(stop::countDown, () -> {});
+    Duration longest =
+        duration != null ? duration : format == Format.npd ? OutputAudience.HURRY : LONGEST;
+    return check
+        .run(cluster, settings, longest)
+        .report(tool(), "at " + AccessOptions.uris(settings).getFirst().getAuthority());
+  }
+
+  private CheckReport ask(String address) throws Exception {
+    SidecarVerdict verdict =
+        SidecarAddress.ask(address, cluster.access(), SidecarHttp.OLDEST, false);
+    return new ClusterChecklist(localOnly() ? verdict.local() : verdict.watch())
+        .report(tool(), "through the sidecar at " + address);
+  }
+
+  private int check(Path clusters) throws Exception {
+    allowOnly(WITH_FLEET, "--fleet, whose files say how to reach each cluster");
+    if (new OutputAudience(format).monitors()) {
+      throw new UsageException(
+          "--format " + format + " is the verdict on one cluster. Remove --fleet");
+    }
+    StopSignals.handle(stop::countDown, () -> {});
+    Duration length = duration != null ? duration : FLEET_ROUND.multipliedBy(2).plusSeconds(3);
+    try {
+      return ExitStatus.of(
+          new FleetWatch(
+                  clusters, FLEET_ROUND, format == Format.json, true, !display.style().colour())
+              .run(length, stop)
+              .status());
+    } catch (FaultsException refused) {
+      throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private void allowOnly(Set<String> allowed, String mode) throws UsageException {
+    for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
+      if (Stream.of(given.names()).noneMatch(allowed::contains)) {
+        throw new UsageException(
+            given.longestName() + " does not work with " + mode + ". Remove it");
+      }
+    }
+  }
+
+  /** A node's condition in node-problem-detector is only about that node. */
+  private boolean localOnly() {
+    return local || format == Format.npd;
+  }
+
+  private CheckResult knownSoFar(ClusterCheck check) {
+    WatchReport report = check.latest();
+    return report != null
+        ? CheckResult.of(report)
+        : Deadline.nothing(
+            sidecar != null ? "the sidecar hangs or the machine is busy" : "the machine is busy");
+  }
+
+  private static Tool tool() {
+    return Tool.version(Version.number());
+  }
+}

@@ -1,0 +1,61 @@
+package io.etcdprobe.cli.watch;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.ClusterOptions;
+import io.etcdprobe.cli.settings.SettingOptions;
+import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.cli.settings.TimingOptions;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.live.loop.Canary;
+import io.etcdprobe.watch.live.loop.WatchOptions;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Mixin;
+
+/** The options that say which cluster to watch, and how. */
+public final class ClusterArguments {
+
+  @Mixin
+  private final SettingOptions cluster =
+      SettingOptions.of(
+          ClusterOptions.ENDPOINTS,
+          ClusterOptions.CANARY_KEY,
+          ClusterOptions.NO_WRITES,
+          ClusterOptions.NO_DISCOVER,
+          ClusterOptions.NO_KEYS);
+
+  @Mixin private final AccessOptions access = new AccessOptions();
+
+  @Mixin private final TimingOptions timing = new TimingOptions();
+
+  /** Returns the options for certificates, user and timeout. */
+  public AccessOptions access() {
+    return access;
+  }
+
+  /** Returns the options, completed from etcdctl's variables. */
+  public Settings settings() throws UsageException, ProbeException {
+    return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
+  }
+
+  boolean namesKeys() throws UsageException {
+    return !cluster.isOn(ClusterOptions.NO_KEYS);
+  }
+
+  WatchOptions options(List<URI> endpoints, Duration interval) throws UsageException {
+    if (cluster.given().getOrDefault(ClusterOptions.CANARY_KEY, "-").isEmpty()) {
+      throw new UsageException("--canary-key is empty; give a key");
+    }
+    return new WatchOptions(
+        endpoints,
+        interval,
+        new Canary(
+            Objects.requireNonNull(cluster.get(ClusterOptions.CANARY_KEY)),
+            !cluster.isOn(ClusterOptions.NO_WRITES)),
+        !cluster.isOn(ClusterOptions.NO_DISCOVER),
+        timing.orNull());
+  }
+}

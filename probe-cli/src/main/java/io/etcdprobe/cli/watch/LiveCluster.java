@@ -1,0 +1,97 @@
+package io.etcdprobe.cli.watch;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.LocalEndpoint;
+import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import io.etcdprobe.watch.live.loop.Watch;
+import io.etcdprobe.watch.live.loop.WatchOptions;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A running watch with its connections and local readers, for {@code watch} and {@code check}. */
+public final class LiveCluster implements AutoCloseable {
+
+  private final WatchOptions options;
+  private final MemberSources sources;
+  private final @Nullable LocalMachine machine;
+  private final Watch watch;
+
+  private LiveCluster(WatchOptions options, MemberSources sources) {
+    this.options = options;
+    this.sources = sources;
+    options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
+    URI first = options.endpoints().getFirst();
+    machine = LocalEndpoint.here(ClientUrl.of(first)) ? new LocalMachine(first) : null;
+    watch =
+        machine == null
+            ? Watch.start(options, sources::source, null)
+            : Watch.startLocal(options, sources::source, machine);
+  }
+
+  /**
+   * Starts to watch.
+   *
+   * @param endpoints the members; the first is the local one, if any is
+   * @param interval between two requests to each source
+   * @param waitsForKeys whether a finding may start some seconds later, to name the keys behind it
+   * @throws UsageException if an option or endpoint is invalid
+   * @throws ProbeException if certificates or the password cannot be read
+   */
+  public static LiveCluster start(
+      ClusterArguments arguments,
+      Settings settings,
+      List<URI> endpoints,
+      Duration interval,
+      boolean waitsForKeys)
+      throws UsageException, ProbeException {
+    WatchOptions options = arguments.options(endpoints, interval);
+    boolean namesKeys = arguments.namesKeys();
+    MemberSources sources = arguments.access().sources(settings);
+    try {
+      LiveCluster cluster = new LiveCluster(options, sources);
+      if (namesKeys) {
+        cluster.watch.nameKeys(sources::watchKeys, waitsForKeys);
+      }
+      return cluster;
+    } catch (IllegalArgumentException refused) {
+      sources.close();
+      throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  /** Returns the watch. */
+  public Watch watch() {
+    return watch;
+  }
+
+  /** Returns whether test writes are sent. */
+  public boolean writes() {
+    return options.canary().written();
+  }
+
+  /** Returns this machine's readers, or null if the first endpoint is on another machine. */
+  public @Nullable LocalMachine machine() {
+    return machine;
+  }
+
+  /** Evaluates the rules now. Findings about this machine name the processes that load it. */
+  public WatchReport judge() {
+    WatchReport report = watch.judge();
+    return machine == null ? report : machine.complete(report, watch.localMember());
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    if (machine != null) {
+      machine.close();
+    }
+    sources.close();
+  }
+}

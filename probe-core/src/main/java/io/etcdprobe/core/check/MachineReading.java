@@ -1,0 +1,28 @@
+package io.etcdprobe.core.check;
+
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a check measured on the machine that it ran on.
+ *
+ * @param cpus the number of CPUs
+ * @param stealRatio the share of CPU time that the hypervisor took, 0 to 1; null if unknown
+ * @param freeBytes the free space on etcd's volume; null if unknown
+ */
+public record MachineReading(int cpus, @Nullable Double stealRatio, @Nullable Long freeBytes) {
+
+  /** Returns the values between two readings that were taken {@code nanos} apart. */
+  public static MachineReading between(HostReading first, HostReading last, long nanos) {
+    Long before = first.stealNanos();
+    Long after = last.stealNanos();
+    MemberVolumes volumes = last.memberVolumes();
+    return new MachineReading(
+        last.cpus(),
+        before == null || after == null || nanos <= 0
+            ? null
+            : (Double) ((double) (after - before) / nanos / last.cpus()),
+        (volumes == null ? last.volume() : volumes.data().volume()).usableBytes());
+  }
+}

@@ -1,0 +1,78 @@
+package io.etcdprobe.core.check;
+
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.finding.Cause;
+
+/** A row of the checklist. */
+public enum Topic implements Keyed {
+  QUORUM("Quorum"),
+  DISK("Disk"),
+  FILESYSTEM("File system"),
+  CPU("CPU"),
+  NETWORK("Network"),
+  DATABASE("Database"),
+  CERTIFICATES("Certificates"),
+  SETTINGS("Settings"),
+  CLOCK("Clock");
+
+  private final String title;
+
+  Topic(String title) {
+    this.title = title;
+  }
+
+  /** Returns the name for people. */
+  public String title() {
+    return title;
+  }
+
+  /** Returns the row of a cluster's checklist that shows findings with this cause. */
+  static Topic of(Cause cause) {
+    return switch (cause) {
+      case MEMBER_DOWN,
+          NOT_REACHABLE,
+          NOT_STARTED,
+          NOT_SERVING,
+          NO_LEADER,
+          WRITES_STALLED,
+          LEADER_FLAPPING,
+          RAFT_STUCK,
+          FOLLOWER_LAGGING,
+          SLOW_REQUESTS,
+          STOPPED,
+          MEMBER_REMOVED,
+          OTHER_CLUSTER,
+          CRASHED,
+          CHANGE_REFUSED,
+          HIGHER_TERM ->
+          QUORUM;
+      case DISK_SLOW, DISK_STALL, DISK_FULL, DISK_ERROR, SHARED_STALL -> DISK;
+      case CPU_STARVED, CLIENT_LOAD, OVERLOAD, OUT_OF_MEMORY -> CPU;
+      case NETWORK_SLOW,
+          NETWORK_LOSS,
+          NETWORK_MTU,
+          NETWORK_PARTITION,
+          PEER_LINK_DOWN,
+          NAME_LOOKUP,
+          SNAPSHOT_FAILED ->
+          NETWORK;
+      case QUOTA,
+          SLOW_WATCHERS,
+          APPLY_BACKLOG,
+          DEFRAGMENTATION,
+          MAINTENANCE,
+          FRAGMENTATION,
+          NOT_COMPACTED,
+          DATA_DIVERGED,
+          REVISION_WENT_BACK,
+          ALARM,
+          DATA_DAMAGED,
+          DATA_VERSION,
+          DATABASE_LOCKED ->
+          DATABASE;
+      case CERTIFICATE_EXPIRY, CERTIFICATE, ONE_SIDED_TLS -> CERTIFICATES;
+      case SETTINGS_DIFFER, NOT_DURABLE, OPEN_FILES, VERSION_DEFECT, CLOCK, CONFIGURATION ->
+          SETTINGS;
+    };
+  }
+}

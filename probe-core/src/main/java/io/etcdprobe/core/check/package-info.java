@@ -1,0 +1,5 @@
+/** The checklist of {@code etcd-probe check}, for a cluster and for a machine without etcd. */
+@NullMarked
+package io.etcdprobe.core.check;
+
+import org.jspecify.annotations.NullMarked;
