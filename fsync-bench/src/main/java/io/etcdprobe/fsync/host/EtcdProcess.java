@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.fsync.host.facts.BindMounts;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,9 @@ public final class EtcdProcess {
   /** A segment of the WAL (server/storage/wal/util.go, walName). */
   private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
+  /** An address of the namespace in /proc/net/fib_trie (net/ipv4/fib_trie.c). */
+  private static final Pattern LOCAL_ROUTE = Pattern.compile("-- ([0-9.]+)\n +/32 host LOCAL");
+
   private final Path folder;
   private final List<String> commandLine;
 
@@ -58,7 +63,8 @@ public final class EtcdProcess {
     return all(Path.of("/proc"));
   }
 
-  static List<EtcdProcess> all(Path proc) {
+  /** Returns the visible ones in a proc file system. */
+  public static List<EtcdProcess> all(Path proc) {
     List<EtcdProcess> found = new ArrayList<>();
     long room = KEPT_BYTES;
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
@@ -80,7 +86,10 @@ public final class EtcdProcess {
   private static boolean isEtcd(Path process) {
     String head = SmallFile.head(process.resolve("cmdline"), PATH_BYTES);
     String program = head == null ? "" : fileName(head.split("\0", 2)[0]);
-    return program.equals("etcd") || program.startsWith("k3s");
+    // A user can give any name to a setuid program such as su, which then runs as root.
+    String executable = fileName(target(process.resolve("exe")));
+    return (program.equals("etcd") || program.startsWith("k3s"))
+        && (executable.isEmpty() || executable.startsWith("etcd") || executable.startsWith("k3s"));
   }
 
   private static String fileName(String path) {
@@ -121,8 +130,7 @@ public final class EtcdProcess {
    * ToConfigFile). Null without such a member or without permission.
    */
   public @Nullable String embeddedConfigFile() {
-    boolean embeds = fileName(commandLine.getFirst()).startsWith("k3s");
-    String directory = embeds ? dataDirectory() : null;
+    String directory = isK3s() ? dataDirectory() : null;
     return directory == null ? null : directory + "/config";
   }
 
@@ -188,8 +196,8 @@ public final class EtcdProcess {
     }
   }
 
-  /** The directory of the open database, as the process sees it. */
-  private @Nullable String dataDirectory() {
+  /** Returns the data directory of the open database, as the process sees it, or null. */
+  public @Nullable String dataDirectory() {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder.resolve("fd"))) {
       for (Path file : files) {
         String target = target(file);
@@ -204,26 +212,147 @@ public final class EtcdProcess {
   }
 
   /**
-   * The text of a file, resolved as the process would: in its container, relative to its working
-   * directory. Null if it cannot be read.
+   * Returns the text of a file, resolved as the process would: in its container, relative to its
+   * working directory. Returns null if we or the process's owner can't read it.
    */
   public @Nullable String text(String file) {
     try {
-      Path path = Path.of(file);
-      Path resolved =
-          path.isAbsolute()
-              ? folder.resolve("root").resolve(path.toString().substring(1))
-              : folder.resolve("cwd").resolve(path);
-      return Files.isRegularFile(resolved) ? contents(resolved) : null;
-    } catch (InvalidPathException impossible) {
+      Path path = absolute(file);
+      if (!isTrusted()) {
+        try (InputStream in = owner().open(root(), path, false)) {
+          return contents(in);
+        }
+      }
+      return Files.isRegularFile(inRoot(path)) ? contents(inRoot(path)) : null;
+    } catch (InvalidPathException | IOException unreadable) {
+      return null;
+    }
+  }
+
+  /** Resolves a file name against the working directory of the process. */
+  public Path absolute(String file) {
+    return Path.of("/", target(folder.resolve("cwd"))).resolve(file);
+  }
+
+  /** Returns the root directory of the process, as a path below /proc. */
+  public Path root() {
+    return folder.resolve("root");
+  }
+
+  /** Returns whether this is k3s, which runs a member only if it has etcd's database open. */
+  public boolean isK3s() {
+    return fileName(commandLine.getFirst()).startsWith("k3s");
+  }
+
+  /** Returns whether we have the permission to read its environment and its files. */
+  public boolean isInspectable() {
+    return !target(folder.resolve("exe")).isEmpty();
+  }
+
+  /** Returns the user that it runs as. */
+  public ProcessOwner owner() {
+    return ProcessOwner.of(folder);
+  }
+
+  /** Returns whether it runs as root or as our own user, so that it gains nothing from us. */
+  public boolean isTrusted() {
+    long uid = owner().uid();
+    return uid == 0 || (uid > 0 && uid == ProcessOwner.of(folder.resolveSibling("self")).uid());
+  }
+
+  /** Returns whether its owner may have set up its mounts and addresses, as in rootless Docker. */
+  public boolean isRootless() {
+    return !isTrusted() && !shares("user");
+  }
+
+  /** Returns the text of its {@code cgroup} file, or an empty string. */
+  public String cgroups() {
+    return Objects.requireNonNullElse(contents(folder.resolve("cgroup")), "");
+  }
+
+  /** Returns the IPv4 addresses of its network namespace, except for loopback addresses. */
+  public List<String> addresses() {
+    String routes = Objects.requireNonNullElse(contents(folder.resolve("net/fib_trie")), "");
+    return LOCAL_ROUTE
+        .matcher(routes)
+        .results()
+        .map(route -> route.group(1))
+        .filter(address -> !address.startsWith("127."))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns our path for a file that the process sees at an absolute path. If possible, the path
+   * stays valid after the process exits: the same path, or the source of the container's volume.
+   * Otherwise it leads through {@link #root()}.
+   */
+  public Path ourPath(Path path) {
+    Path ourRoot = folder.resolve("../..").normalize();
+    List<Path> candidates = new ArrayList<>(List.of(path));
+    if (!isRootless()) {
+      candidates.addAll(
+          BindMounts.sources(path, mountinfo(folder), mountinfo(folder.resolveSibling("self"))));
+    }
+    for (Path candidate : candidates) {
+      try {
+        Path ours = Path.of(ourRoot + "/" + candidate);
+        if (Files.isSameFile(inRoot(path), ours)) {
+          return ours;
+        }
+      } catch (IOException notThere) {
+        // Try the next one.
+      }
+    }
+    return inRoot(path);
+  }
+
+  private static String mountinfo(Path process) {
+    return Objects.requireNonNullElse(SmallFile.text(process.resolve("mountinfo")), "");
+  }
+
+  /**
+   * Returns a directory on the volume of the open WAL in which a probe may write, or null. It is
+   * the data directory if possible, because etcd warns about other files in the WAL directory. If
+   * the process is not trusted, it is the nearest directory that its owner may write in and can't
+   * replace with a link.
+   */
+  public @Nullable Path probeDirectory() {
+    Directories its = openDirectories();
+    if (its == null || isRootless()) {
+      return null;
+    }
+    try {
+      Object volume = Files.getAttribute(inRoot(its.wal), "unix:dev");
+      Path best = null;
+      for (Path path = its.wal;
+          path.getParent() != null && volume.equals(Files.getAttribute(inRoot(path), "unix:dev"));
+          path = path.getParent()) {
+        if (isTrusted() || owner().canWriteSafely(root(), path)) {
+          best = path;
+          if (!path.endsWith("member/wal") && !path.endsWith("member")) {
+            break;
+          }
+        }
+      }
+      if (best == null) {
+        return null;
+      }
+      Path ours = ourPath(best);
+      return isTrusted() || owner().canWriteSafely(Path.of("/"), ours) ? ours : inRoot(best);
+    } catch (IOException gone) {
       return null;
     }
   }
 
   /** Whether it is in the same network namespace as this process; true if unknown. */
   public boolean inOurNetwork() {
-    String its = target(folder.resolve("ns/net"));
-    return its.isEmpty() || its.equals(target(folder.resolveSibling("self/ns/net")));
+    return shares("net");
+  }
+
+  private boolean shares(String namespace) {
+    String its = target(folder.resolve("ns/" + namespace));
+    return its.isEmpty() || its.equals(target(folder.resolveSibling("self/ns/" + namespace)));
   }
 
   private static String target(Path link) {
@@ -243,10 +372,14 @@ public final class EtcdProcess {
   /** A file's contents; null if it cannot be read or is too long. */
   private static @Nullable String contents(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(LONGEST_BYTES + 1);
-      return bytes.length > LONGEST_BYTES ? null : new String(bytes, StandardCharsets.UTF_8);
+      return contents(in);
     } catch (IOException endedOrForbidden) {
       return null;
     }
+  }
+
+  private static @Nullable String contents(InputStream in) throws IOException {
+    byte[] bytes = in.readNBytes(LONGEST_BYTES + 1);
+    return bytes.length > LONGEST_BYTES ? null : new String(bytes, StandardCharsets.UTF_8);
   }
 }

@@ -122,7 +122,8 @@ class EtcdProcessTest {
     Path etcd = process(50, "etcd\0");
     Path root = Files.createDirectories(etcd.resolve("root/etc"));
     Files.writeString(root.resolve("etcd.yaml"), "in the container");
-    Path folder = Files.createDirectories(etcd.resolve("cwd/conf"));
+    Files.createSymbolicLink(etcd.resolve("cwd"), Path.of("/work"));
+    Path folder = Files.createDirectories(etcd.resolve("root/work/conf"));
     Files.writeString(folder.resolve("etcd.yaml"), "beside it");
     Files.write(root.resolve("large"), new byte[(256 << 10) + 1]);
 

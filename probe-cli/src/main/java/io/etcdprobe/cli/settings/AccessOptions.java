@@ -17,7 +17,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** The options of how to reach members, for every command that asks them. */
+/**
+ * The connection options of every command that talks to members. A command calls {@link #settings},
+ * {@link #sources} and {@link #checkConnection}, in that order. Each fails with one line for the
+ * user. {@link #announce} says which local member was found.
+ */
 public final class AccessOptions {
 
   @Mixin private final SettingOptions options;
@@ -54,13 +58,18 @@ public final class AccessOptions {
   }
 
   /**
-   * The options, and etcdctl's variables where no option is given.
+   * Returns the settings: the options, then etcdctl's variables, then the endpoint and certificates
+   * of the member on this machine ({@link Settings#local()}).
    *
    * @param endpoints as the user gives them, with commas; null for those of the variable
    * @param option that gives the endpoints, for messages
+   * @throws ProbeException if no endpoints are given and {@link LocalEtcd#find()} would throw
    */
-  public Settings settings(@Nullable String endpoints, String option) throws UsageException {
-    return settings(endpoints, option, System.getenv());
+  public Settings settings(@Nullable String endpoints, String option)
+      throws ProbeException, UsageException {
+    Settings settings = settings(endpoints, option, System.getenv());
+    LocalSettings.complete(settings);
+    return settings;
   }
 
   private Settings settings(
@@ -120,6 +129,26 @@ public final class AccessOptions {
     return new MemberSources(credentials(settings), timeout(), metricsAddresses(settings));
   }
 
+  /**
+   * Checks that the settings lead to a cluster, so that bad input is not reported as an outage. It
+   * passes if a member hangs, or if some members are down while another responds.
+   *
+   * @throws ProbeException if no endpoint can be reached (wrong port, TLS without certificates,
+   *     stopped etcd), or if one is a peer port or provably not a member
+   */
+  public static void checkConnection(Settings settings, MemberSources sources)
+      throws InterruptedException, ProbeException, UsageException {
+    new ConnectionCheck(settings, sources).run(uris(settings));
+  }
+
+  /** Prints one line on standard error if the endpoint or certificates are the local member's. */
+  public static void announce(Settings settings) {
+    LocalEtcd local = settings.local();
+    if (local != null && settings.usesFoundValues()) {
+      System.err.println(local.summary());
+    }
+  }
+
   private Credentials credentials(Settings settings) throws ProbeException, UsageException {
     Password password = settings.password();
     SettingValue name = settings.get(ClusterOptions.USER);
@@ -142,7 +171,8 @@ public final class AccessOptions {
             server == null ? null : server.text(),
             name == null ? null : name.text(),
             password == null ? null : password.text(),
-            passwordFile);
+            passwordFile,
+            settings.opener());
     try {
       return Credentials.of(access);
     } catch (AccessException refused) {

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a cluster is reached and how often its members are asked.
@@ -184,7 +183,7 @@ public record ClusterOptions(
   }
 
   static ClusterOptions read(SettingReader reader, Settings settings) {
-    Access access = access(reader, settings.password());
+    Access access = access(reader, settings);
     boolean tls = settings.impliesTls();
     List<URI> endpoints = endpoints(reader, tls);
     return new ClusterOptions(
@@ -201,7 +200,8 @@ public record ClusterOptions(
         timing(reader));
   }
 
-  private static Access access(SettingReader reader, @Nullable Password password) {
+  private static Access access(SettingReader reader, Settings settings) {
+    Password password = settings.password();
     reader.requireBoth(CERT, KEY);
     if (password == null) {
       reader.requireBoth(USER, PASSWORD_FILE);
@@ -218,7 +218,8 @@ public record ClusterOptions(
         reader.get(SERVER_NAME),
         user,
         password == null ? null : password.text(),
-        reader.get(PASSWORD_FILE));
+        reader.get(PASSWORD_FILE),
+        settings.opener());
   }
 
   private static List<URI> endpoints(SettingReader reader, boolean tls) {

@@ -117,7 +117,8 @@ public final class LocalMembers {
     return best;
   }
 
-  private static @Nullable StartSettings settings(EtcdProcess process) {
+  /** Returns the options that a process was started with, or null if we can't read them. */
+  static @Nullable StartSettings settings(EtcdProcess process) {
     Map<String, String> environment = process.environment();
     String file = process.embeddedConfigFile();
     if (file == null) {
@@ -135,7 +136,10 @@ public final class LocalMembers {
         : StartSettings.of(process.commandLine(), environment);
   }
 
-  /** The keys of etcd's configuration that have a single value; null if the text is no YAML. */
+  /**
+   * Returns the single values in etcd's configuration file by the names of their flags, or null if
+   * the text is not valid YAML.
+   */
   static @Nullable Map<String, String> keys(String text) {
     AnyFault faults = new AnyFault();
     YamlNode document = YamlReader.read(text, faults);
@@ -144,13 +148,45 @@ public final class LocalMembers {
     }
     Map<String, String> keys = new HashMap<>();
     if (document instanceof YamlNode.Mapping mapping) {
+      addValues(mapping, "", keys);
       for (YamlNode.Entry entry : mapping.entries()) {
-        if (entry.value() instanceof YamlNode.Scalar scalar && !scalar.nothing()) {
-          Boolean truth = scalar.truth();
-          keys.put(entry.key(), truth == null ? scalar.text() : truth.toString());
+        if (entry.value() instanceof YamlNode.Mapping section) {
+          switch (entry.key()) {
+            case "client-transport-security" -> addValues(section, "", keys);
+            case "peer-transport-security" -> addValues(section, "peer-", keys);
+            default -> {}
+          }
         }
       }
     }
     return keys;
+  }
+
+  private static void addValues(YamlNode.Mapping mapping, String prefix, Map<String, String> keys) {
+    for (YamlNode.Entry entry : mapping.entries()) {
+      if (entry.value() instanceof YamlNode.Scalar scalar && !scalar.nothing()) {
+        Boolean truth = scalar.truth();
+        keys.put(prefix + entry.key(), truth == null ? scalar.text() : truth.toString());
+      }
+    }
+  }
+
+  /** Returns the client URLs of a member at the addresses of its own network namespace. */
+  static List<ClientUrl> containerUrls(EtcdProcess process, StartSettings settings) {
+    List<String> addresses = process.isRootless() ? List.of() : process.addresses();
+    return settings.clientUrls(addresses).stream()
+        .filter(url -> addresses.contains(url.host()))
+        .toList();
+  }
+
+  /** Returns the member in a container on this machine that listens at a URL, or null. */
+  private static @Nullable Member inContainer(ClientUrl url) {
+    for (EtcdProcess process : url.numeric() ? EtcdProcess.all() : List.<EtcdProcess>of()) {
+      StartSettings settings = process.inOurNetwork() ? null : settings(process);
+      if (settings != null && containerUrls(process, settings).contains(url)) {
+        return new Member(process, settings);
+      }
+    }
+    return null;
   }
 }

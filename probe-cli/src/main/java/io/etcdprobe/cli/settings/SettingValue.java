@@ -11,6 +11,9 @@ public record SettingValue(Setting<?> setting, String text, String origin) {
 
   static final String DEFAULT = "default";
 
+  /** The origin of values that come from the etcd member on this machine. */
+  static final String FOUND = "local etcd";
+
   /** The beginning of a message about this value. */
   public String where() {
     return origin.startsWith("--")

@@ -2,6 +2,8 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.export.text.SpellingSuggestion;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.FileOpener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +48,9 @@ public final class Settings {
 
   private @Nullable Password password;
   private String passwordOrigin = "";
+  private @Nullable LocalEtcd local;
+  private FileOpener opener = FileOpener.PLAIN;
+  private boolean foundTls;
 
   private Settings() {
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
@@ -168,16 +173,69 @@ public final class Settings {
    * user, so that a password is sent in clear text only to a URL that begins with http://.
    */
   boolean impliesTls() {
-    return given(ClusterOptions.CACERT)
+    return foundTls
+        || given(ClusterOptions.CACERT)
         || given(ClusterOptions.CERT)
         || given(ClusterOptions.SERVER_NAME)
         || given(ClusterOptions.USER);
   }
 
-  /** Whether a value is not the default. */
+  /** Returns whether the user named endpoints, by an option, a file or a variable. */
+  public boolean endpointsGiven() {
+    return given(ClusterOptions.ENDPOINTS);
+  }
+
+  /**
+   * Returns the member on this machine that these settings connect to. Returns null if there is
+   * none, or if the given endpoints don't include it.
+   */
+  public @Nullable LocalEtcd local() {
+    return local;
+  }
+
+  /** Returns whether a value was taken from the member on this machine. */
+  boolean usesFoundValues() {
+    return values.values().stream().anyMatch(value -> value.origin().equals(SettingValue.FOUND));
+  }
+
+  /** Records the member on this machine, and takes its endpoint unless the user named any. */
+  void connectTo(LocalEtcd etcd) {
+    local = etcd;
+    fill(ClusterOptions.ENDPOINTS, etcd.endpoint());
+  }
+
+  /** Takes the certificates of the member on this machine that the user did not name. */
+  void useCertificates(LocalEtcd etcd) {
+    Access access = etcd.access();
+    foundTls = etcd.endpoint().getScheme().equals("https");
+    opener = access.opener();
+    fill(ClusterOptions.CACERT, access.trustedCa());
+    if (!given(ClusterOptions.CERT) && !given(ClusterOptions.KEY)) {
+      fill(ClusterOptions.CERT, access.certificate());
+      fill(ClusterOptions.KEY, access.key());
+    }
+    if (!endpointsGiven()) {
+      fill(ClusterOptions.SERVER_NAME, access.serverName());
+    }
+  }
+
+  private void fill(Setting<?> setting, @Nullable Object value) {
+    if (value != null && !given(setting)) {
+      set(new SettingValue(setting, value.toString(), SettingValue.FOUND));
+    }
+  }
+
+  /** Returns how to open the certificate and key files. */
+  FileOpener opener() {
+    return opener;
+  }
+
+  /** Returns whether the user set a value. */
   boolean given(Setting<?> setting) {
     SettingValue value = get(setting);
-    return value != null && !value.origin().equals(SettingValue.DEFAULT);
+    return value != null
+        && !value.origin().equals(SettingValue.DEFAULT)
+        && !value.origin().equals(SettingValue.FOUND);
   }
 
   /** The values that are not defaults. */

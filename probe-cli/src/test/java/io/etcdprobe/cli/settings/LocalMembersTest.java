@@ -30,6 +30,8 @@ class LocalMembersTest {
     assertThat(LocalMembers.keys(file))
         .isEqualTo(
             Map.of(
+                "cert-file", "/server.crt",
+                "client-cert-auth", "true",
                 "election-timeout", "5000",
                 "heartbeat-interval", "500",
                 "listen-metrics-urls", "http://127.0.0.1:2381",

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param password the user's, or null
  * @param passwordFile file whose first line is the user's password, instead of {@code password}; or
  *     null
+ * @param opener opens the CA, certificate and key files
  */
 public record Access(
     @Nullable Path trustedCa,
@@ -45,10 +46,23 @@ public record Access(
     @Nullable String serverName,
     @Nullable String user,
     @Nullable String password,
-    @Nullable Path passwordFile) {
+    @Nullable Path passwordFile,
+    FileOpener opener) {
 
   /** No certificate and no user, and the CAs that the JDK trusts. */
   public static final Access PLAIN = new Access(null, null, null, null, null, null);
+
+  /** With files that the user named. */
+  public Access(
+      @Nullable Path trustedCa,
+      @Nullable Path certificate,
+      @Nullable Path key,
+      @Nullable String serverName,
+      @Nullable String user,
+      @Nullable String password,
+      @Nullable Path passwordFile) {
+    this(trustedCa, certificate, key, serverName, user, password, passwordFile, FileOpener.PLAIN);
+  }
 
   /** With a password that does not change. */
   public Access(
@@ -63,7 +77,7 @@ public record Access(
 
   /** The certificates alone, for a server that is not etcd: it must not get the password. */
   public Access certificates() {
-    return new Access(trustedCa, certificate, key, null, null, null);
+    return new Access(trustedCa, certificate, key, null, null, null, null, opener);
   }
 
   void requirePairs() throws AccessException {

@@ -8,9 +8,9 @@ record AccessFiles(
 
   static AccessFiles read(Access access) throws AccessException {
     return new AccessFiles(
-        SecretFile.readIfGiven("the CA file", access.trustedCa()),
-        SecretFile.readIfGiven("the certificate file", access.certificate()),
-        SecretFile.readIfGiven("the key file", access.key()));
+        SecretFile.readIfGiven("the CA file", access.trustedCa(), access.opener()),
+        SecretFile.readIfGiven("the certificate file", access.certificate(), access.opener()),
+        SecretFile.readIfGiven("the key file", access.key(), access.opener()));
   }
 
   /** Reads the files again. */

@@ -243,7 +243,7 @@ public final class Credentials {
     SecretFile before = passwordFile;
     SecretFile now =
         before == null
-            ? SecretFile.readIfGiven("the password file", access.passwordFile())
+            ? SecretFile.readIfGiven("the password file", access.passwordFile(), FileOpener.PLAIN)
             : before.again();
     if (now != null && !now.equals(before)) {
       password = firstLine(now);

@@ -16,27 +16,29 @@ import org.jspecify.annotations.Nullable;
  * @param what its purpose, for messages: "the CA file"
  * @param path may lead over symbolic links, which Kubernetes changes to rotate a secret
  * @param text its bytes as Latin-1
+ * @param opener opens it again
  */
-record SecretFile(String what, Path path, String text) {
+record SecretFile(String what, Path path, String text, FileOpener opener) {
 
   /** Largest file. All CAs of a system take about 200 KB. */
   private static final int MAX_BYTES = 4 << 20;
 
-  static @Nullable SecretFile readIfGiven(String what, @Nullable Path path) throws AccessException {
-    return path == null ? null : read(what, path);
+  static @Nullable SecretFile readIfGiven(String what, @Nullable Path path, FileOpener opener)
+      throws AccessException {
+    return path == null ? null : read(what, path, opener);
   }
 
-  static SecretFile read(String what, Path path) throws AccessException {
-    return new SecretFile(what, path, textOf(what, path));
+  static SecretFile read(String what, Path path, FileOpener opener) throws AccessException {
+    return new SecretFile(what, path, textOf(what, path, opener), opener);
   }
 
   /** Reads the file again. A pipe gives its content only once, so it is not read again. */
   SecretFile again() throws AccessException {
-    return Files.exists(path) && !Files.isRegularFile(path) ? this : read(what, path);
+    return Files.exists(path) && !Files.isRegularFile(path) ? this : read(what, path, opener);
   }
 
-  private static String textOf(String what, Path path) throws AccessException {
-    try (InputStream in = Files.newInputStream(path)) {
+  private static String textOf(String what, Path path, FileOpener opener) throws AccessException {
+    try (InputStream in = opener.open(path)) {
       byte[] bytes = in.readNBytes(MAX_BYTES);
       if (bytes.length == MAX_BYTES) {
         throw fault(what, path, "is too long", null);

@@ -110,6 +110,38 @@ public final class StartSettings {
     return value;
   }
 
+  /** Returns the value of an option by its flag's name, or null if it is not set or empty. */
+  public @Nullable String value(String name) {
+    String value = settings.apply(name);
+    return value == null || value.isEmpty() ? null : value;
+  }
+
+  /**
+   * Returns the URLs at which the member accepts clients; none if they are unknown. A wildcard
+   * address stands for the given addresses.
+   */
+  public List<ClientUrl> clientUrls(List<String> addresses) {
+    String urls = settings.apply("listen-client-urls");
+    if (urls == null && !whole) {
+      return List.of();
+    }
+    return Arrays.stream((urls == null ? DEFAULT_CLIENT_URL : urls).split(",", -1))
+        .flatMap(text ->
+            usable(text)
+                .flatMap(url ->
+                    anywhere(text)
+                        ? addresses.stream()
+                            .map(host -> new ClientUrl(url.secure(), host, url.port()))
+                        : Stream.of(url)))
+        .toList();
+  }
+
+  /** Returns the URLs of an option that can be connected to. */
+  public List<ClientUrl> urls(String name) {
+    String urls = value(name);
+    return urls == null ? List.of() : usable(urls).toList();
+  }
+
   /** The options that rules need. */
   public FlagsReading reading() {
     String unsafe = settings.apply(UNSAFE);

@@ -1,0 +1,17 @@
+package io.etcdprobe.watch.client.access;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Opens the certificate and key files of an {@link Access}, each time they are read. */
+@FunctionalInterface
+public interface FileOpener {
+
+  /** Opens any file that this process may read. */
+  FileOpener PLAIN = Files::newInputStream;
+
+  /** Opens a file for reading. */
+  InputStream open(Path file) throws IOException;
+}

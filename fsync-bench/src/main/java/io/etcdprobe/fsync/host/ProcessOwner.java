@@ -1,0 +1,166 @@
+package io.etcdprobe.fsync.host;
+
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.posix.PosixDirectory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The user that a process runs as. Any user can start a process that is named etcd, so we use its
+ * files and directories only if that user could. The checks read mode bits and ignore ACLs.
+ *
+ * @param uid the real user ID, or -1 if it is unknown
+ * @param groups the real and the supplementary group IDs
+ */
+public record ProcessOwner(long uid, Set<Long> groups) {
+
+  /** The first ID of regular users (login.defs(5), UID_MIN). */
+  private static final int FIRST_REGULAR_UID = 1000;
+
+  /** The kernel's limit for symbolic links in one path. */
+  private static final int MAX_LINKS = 40;
+
+  private static final int READ = 4;
+  private static final int WRITE = 2;
+  private static final int SEARCH = 1;
+  private static final int TYPE = 0170000;
+  private static final int REGULAR_FILE = 0100000;
+  private static final int LINK = 0120000;
+  private static final int STICKY = 01000;
+
+  /** Copies the groups. */
+  public ProcessOwner {
+    groups = Set.copyOf(groups);
+  }
+
+  private record Inode(int mode, long uid, long gid) {
+    static Inode of(Path path, LinkOption... options) throws IOException {
+      Map<String, Object> read = Files.readAttributes(path, "unix:mode,uid,gid", options);
+      return new Inode(
+          (int) Objects.requireNonNull(read.get("mode")),
+          Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("uid"))),
+          Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("gid"))));
+    }
+  }
+
+  /** Reads the owner from a process's directory in /proc. */
+  static ProcessOwner of(Path process) {
+    long uid = -1;
+    Set<Long> groups = new HashSet<>();
+    String status = Objects.requireNonNullElse(SmallFile.text(process.resolve("status")), "");
+    for (String line : status.split("\n", -1)) {
+      List<String> words = List.of(line.strip().split("\\s+", -1));
+      switch (words.getFirst()) {
+        case "Uid:" -> uid = Long.parseLong(words.get(1));
+        case "Gid:" -> groups.add(Long.valueOf(words.get(1)));
+        case "Groups:" -> words.stream().skip(1).map(Long::valueOf).forEach(groups::add);
+        default -> {}
+      }
+    }
+    return new ProcessOwner(uid, groups);
+  }
+
+  /** Returns whether this is root or a system account, such as {@code etcd}. */
+  public boolean isSystemAccount() {
+    return uid >= 0 && uid < FIRST_REGULAR_UID;
+  }
+
+  /**
+   * Opens a regular file that this user may read. It holds each directory open while it checks the
+   * next name, so the user can't redirect it by replacing a directory with a link.
+   *
+   * @param root the directory at which absolute paths and links start
+   * @param verified whether the user is known to reach this file by another path, such as a bind
+   *     mount. The checks then start at the first directory that the user can change
+   * @throws IOException if the file can't be opened, or the user may not read it
+   */
+  public InputStream open(Path root, Path file, boolean verified) throws IOException {
+    Deque<String> names = new ArrayDeque<>();
+    file.forEach(name -> names.add(name.toString()));
+    Deque<PosixDirectory> parents = new ArrayDeque<>(List.of(PosixDirectory.openFollowing(root)));
+    boolean check = !verified;
+    int links = 0;
+    try {
+      while (!names.isEmpty() && links <= MAX_LINKS) {
+        String name = names.removeFirst();
+        Inode directory = Inode.of(parents.getLast().stablePath());
+        check |= canChange(directory);
+        if (check && !may(directory, SEARCH)) {
+          break;
+        }
+        if (name.equals(".") || name.equals("..")) {
+          closeDownTo(parents, Math.max(1, parents.size() - (name.equals("..") ? 1 : 0)));
+          continue;
+        }
+        Path next = parents.getLast().stablePath().resolve(name);
+        Inode inode = Inode.of(next, LinkOption.NOFOLLOW_LINKS);
+        if ((inode.mode & TYPE) == LINK) {
+          links++;
+          Path target = Files.readSymbolicLink(next);
+          for (int i = target.getNameCount() - 1; i >= 0; i--) {
+            names.addFirst(target.getName(i).toString());
+          }
+          closeDownTo(parents, target.isAbsolute() ? 1 : parents.size());
+        } else if (!names.isEmpty()) {
+          parents.add(parents.getLast().openDirectory(name));
+        } else if ((inode.mode & TYPE) != REGULAR_FILE) {
+          throw new FileSystemException(file.toString(), null, "not a regular file");
+        } else if (!check || may(inode, READ)) {
+          return Files.newInputStream(next, LinkOption.NOFOLLOW_LINKS);
+        }
+      }
+      throw new AccessDeniedException(file.toString());
+    } finally {
+      closeDownTo(parents, 0);
+    }
+  }
+
+  private static void closeDownTo(Deque<PosixDirectory> parents, int size) {
+    while (parents.size() > size) {
+      parents.removeLast().close();
+    }
+  }
+
+  /**
+   * Returns whether this user may write in a directory, and can't make its path lead elsewhere.
+   *
+   * @param root the directory at which the path starts
+   * @param directory an absolute path without links
+   */
+  boolean canWriteSafely(Path root, Path directory) throws IOException {
+    Path path = root;
+    Inode inode = Inode.of(path);
+    for (Path name : directory) {
+      path = path.resolve(name);
+      Inode child = Inode.of(path, LinkOption.NOFOLLOW_LINKS);
+      // In a sticky directory such as /tmp, users can rename only their own entries.
+      boolean fixed = (inode.mode & STICKY) != 0 && inode.uid != uid && child.uid != uid;
+      if ((canChange(inode) && !fixed) || (child.mode & TYPE) == LINK) {
+        return false;
+      }
+      inode = child;
+    }
+    return may(inode, WRITE | SEARCH);
+  }
+
+  private boolean canChange(Inode directory) {
+    return directory.uid == uid || may(directory, WRITE);
+  }
+
+  private boolean may(Inode inode, int access) {
+    int shift = inode.uid == uid ? 6 : groups.contains(inode.gid) ? 3 : 0;
+    return ((inode.mode >> shift) & access) == access;
+  }
+}

@@ -1,0 +1,226 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.live.loop.MemberSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Tells a wrong endpoint or a missing certificate from a member that is down. */
+final class ConnectionCheck {
+
+  /** How long to wait for other endpoints after the first response. A refusal comes at once. */
+  private static final Duration GRACE = Duration.ofMillis(500);
+
+  private static final int PEER_PORT = 2380;
+
+  /** What an endpoint responded; {@code members} is empty if it did not list them. */
+  private record Reply(URI endpoint, ReadResult<StatusReading> status, List<MemberInfo> members) {
+
+    ClientUrl url() {
+      return ClientUrl.of(endpoint);
+    }
+
+    boolean failedWith(ReadError.Kind kind) {
+      ReadError error = status.error();
+      return error != null && error.kind() == kind;
+    }
+
+    /** Returns whether a gRPC server accepted the request, even if it then refused or hung. */
+    boolean reached() {
+      ReadError error = status.error();
+      return error == null
+          || switch (error.kind()) {
+            case TIMEOUT, UNAVAILABLE, UNAUTHENTICATED, FORBIDDEN, NO_SPACE, CORRUPT -> true;
+            case UNRESOLVABLE, REFUSED, NO_ROUTE, NO_CONNECTION, TLS -> false;
+            case NOT_ETCD, GARBAGE, TOO_LARGE, OTHER -> false;
+          };
+    }
+
+    boolean isFrom(MemberInfo member) {
+      StatusReading answer = status.answer();
+      return LocalSettings.has(member.clientUrls(), url())
+          || (answer != null && answer.memberId().equals(member.id()));
+    }
+
+    /** Returns the error without the endpoint and the method that it starts with. */
+    String reason() {
+      return Objects.requireNonNull(status.error()).text().replaceFirst("^\\S+ Status: ", "");
+    }
+  }
+
+  private final Settings settings;
+  private final MemberSources sources;
+
+  ConnectionCheck(Settings settings, MemberSources sources) {
+    this.settings = settings;
+    this.sources = sources;
+  }
+
+  /** See {@link AccessOptions#checkConnection}. */
+  void run(List<URI> endpoints) throws ProbeException, InterruptedException {
+    List<Reply> replies = ask(endpoints);
+    if (replies.stream().noneMatch(Reply::reached)
+        && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
+      LocalEtcd local = settings.local();
+      if (local != null && local.running()) {
+        // The address is right, so the member hangs.
+        return;
+      }
+      // The first connection of a process is slow on a busy machine.
+      replies = ask(endpoints);
+    }
+    if (replies.stream().noneMatch(Reply::reached)) {
+      throw new ProbeException(
+          explain(replies.getFirst())
+              + (replies.size() > 1 ? " The other endpoints failed too." : ""));
+    }
+    checkAgainstMembers(replies);
+  }
+
+  private void checkAgainstMembers(List<Reply> replies)
+      throws ProbeException, InterruptedException {
+    List<MemberInfo> members =
+        replies.stream().map(Reply::members).max(Comparator.comparingInt(List::size)).orElseThrow();
+    for (Reply reply : replies) {
+      if (members.stream().anyMatch(each -> LocalSettings.has(each.clientUrls(), reply.url()))) {
+        continue;
+      }
+      for (MemberInfo member : members) {
+        if (LocalSettings.has(member.peerUrls(), reply.url()) && !member.clientUrls().isEmpty()) {
+          throw new ProbeException(
+              "%s is the peer port of %s. Use its client URL, %s."
+                  .formatted(
+                      reply.url().authority(),
+                      member.displayName(),
+                      member.clientUrls().getFirst()));
+        }
+      }
+      if (!reply.reached() && !members.isEmpty() && accountedFor(members, replies)) {
+        throw new ProbeException(
+            "%s does not respond and is not a member of the cluster. Fix or remove it. The members are at %s."
+                .formatted(
+                    reply.url().authority(),
+                    members.stream()
+                        .flatMap(member -> member.clientUrls().stream().limit(1))
+                        .collect(Collectors.joining(", "))));
+      }
+    }
+  }
+
+  /**
+   * Returns whether each member has an endpoint of its own or responds at its advertised URL. If
+   * not, an unlisted endpoint may be another address of a member that is down.
+   */
+  private boolean accountedFor(List<MemberInfo> members, List<Reply> replies)
+      throws InterruptedException {
+    // A password must not go in clear text to an address from the list.
+    boolean secure = replies.stream().allMatch(reply -> reply.url().secure());
+    for (MemberInfo member : members) {
+      if (replies.stream().noneMatch(reply -> reply.isFrom(member))) {
+        List<URI> urls =
+            member.clientUrls().stream()
+                .filter(url -> ClientUrl.unusable(url) == null)
+                .filter(url -> !secure || ClientUrl.of(url).secure())
+                .map(URI::create)
+                .toList();
+        if (ask(urls).stream()
+            .map(reply -> reply.status.answer())
+            .noneMatch(status -> status != null && status.memberId().equals(member.id()))) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Asks all endpoints at once, and returns the replies that came in time, in their order. */
+  private List<Reply> ask(List<URI> endpoints) throws InterruptedException {
+    BlockingQueue<Reply> queue = new LinkedBlockingQueue<>();
+    for (URI endpoint : endpoints) {
+      MemberSource source = sources.source(endpoint);
+      Thread.ofPlatform().daemon().name("connect").start(() -> queue.add(ask(endpoint, source)));
+    }
+    List<Reply> replies = new ArrayList<>();
+    while (replies.size() < endpoints.size()) {
+      Reply next =
+          replies.stream().anyMatch(Reply::reached)
+              ? queue.poll(GRACE.toNanos(), TimeUnit.NANOSECONDS)
+              : queue.take();
+      if (next == null) {
+        break;
+      }
+      replies.add(next);
+    }
+    replies.sort(Comparator.comparingInt(reply -> endpoints.indexOf(reply.endpoint)));
+    return replies;
+  }
+
+  private static Reply ask(URI endpoint, MemberSource source) {
+    try (source) {
+      ReadResult<StatusReading> status = source.status();
+      List<MemberInfo> members = status.ok() ? source.members().answer() : null;
+      return new Reply(endpoint, status, members == null ? List.of() : members);
+    } catch (RuntimeException failed) {
+      ReadError error = new ReadError(ReadError.Kind.OTHER, failed.toString());
+      return new Reply(endpoint, ReadResult.failed(0, 0, error), List.of());
+    }
+  }
+
+  private String explain(Reply reply) {
+    ClientUrl url = reply.url();
+    LocalEtcd local = settings.local();
+    if (reply.failedWith(ReadError.Kind.REFUSED)) {
+      String refused = refused(url, local);
+      if (refused != null) {
+        return refused;
+      }
+    } else if (EtcdFinder.SYSTEM.isPeerPort(url)) {
+      return url.authority() + " is etcd's peer port. Use its client port, usually 2379.";
+    }
+    EtcdFinder.Found found = EtcdFinder.SYSTEM.at(url);
+    if (found != null && found.obstacle() != null && !settings.given(ClusterOptions.CERT)) {
+      return found.obstacle();
+    }
+    return "cannot connect to %s: %s.%s"
+        .formatted(
+            url.authority(),
+            reply.reason(),
+            url.port() == PEER_PORT
+                ? " Port 2380 is usually for peers, and 2379 for clients."
+                : "");
+  }
+
+  /** Explains a refused connection by what we know about this machine; null if that is nothing. */
+  private @Nullable String refused(ClientUrl url, @Nullable LocalEtcd local) {
+    if (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url)) {
+      return local.running()
+          ? "%s is running, but refuses connections at %s. Check its log: `%s`"
+              .formatted(local.name(), url.authority(), local.logCommand())
+          : "%s is not running on this machine. Check why it exited: `%s`"
+              .formatted(local.name(), local.logCommand());
+    }
+    if (!settings.endpointsGiven()) {
+      return "no etcd found on this machine. Pass the address of a member with --endpoints.";
+    }
+    EtcdFinder.Found only = LocalEndpoint.here(url) ? EtcdFinder.SYSTEM.onlyTrusted() : null;
+    return only == null || !only.etcd().running()
+        ? null
+        : "cannot connect to %s: connection refused. The etcd on this machine listens at %s."
+            .formatted(url.authority(), only.etcd().endpoint());
+  }
+}

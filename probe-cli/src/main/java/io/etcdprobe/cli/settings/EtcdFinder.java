@@ -1,0 +1,483 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.ProcessOwner;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.FileOpener;
+import io.etcdprobe.watch.client.start.StartSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the etcd member on this machine: by its process, or else by the files of a layout. */
+final class EtcdFinder {
+
+  static final EtcdFinder SYSTEM = new EtcdFinder(Path.of("/"));
+
+  private static final ClientUrl DEFAULT_URL = new ClientUrl(false, "127.0.0.1", 2379);
+  private static final int MAX_FILE_BYTES = 256 << 10;
+  private static final int MAX_LISTED = 5;
+
+  /** A flag in a pod manifest, or a variable in an environment file. */
+  private static final Pattern SETTING =
+      Pattern.compile("(?m)^ *(?:- [\"']?--|ETCD_)([A-Za-z_-]+)=[\"']?([^\\s\"']*)");
+
+  private static final Pattern DOCKER = Pattern.compile("/docker[-/]([0-9a-f]{12})[0-9a-f]{52}");
+  private static final Pattern UNIT =
+      Pattern.compile("(?m):/system\\.slice/(?:[\\w.-]+/)?([\\w@.-]*etcd[\\w@.-]*)\\.service$");
+
+  /**
+   * A member that was found.
+   *
+   * @param trusted whether root, a system account or our own user runs it
+   * @param obstacle why we can't connect to it without further options; null if we can
+   */
+  record Found(LocalEtcd etcd, boolean trusted, @Nullable String obstacle) {}
+
+  /** Opens the files that a process named with the permissions of its owner. */
+  private record OwnerFiles(ProcessOwner owner, Path processRoot, Set<Path> files)
+      implements FileOpener {
+    @Override
+    public InputStream open(Path file) throws IOException {
+      if (!files.contains(file)) {
+        return Files.newInputStream(file);
+      }
+      return file.startsWith(processRoot)
+          ? owner.open(processRoot, processRoot.relativize(file), false)
+          : owner.open(Path.of("/"), file, true);
+    }
+  }
+
+  private final Path root;
+
+  /**
+   * @param root the root directory, with the proc file system in {@code proc}
+   */
+  EtcdFinder(Path root) {
+    this.root = root;
+  }
+
+  /** See {@link LocalEtcd#find()}. */
+  Optional<LocalEtcd> find() throws ProbeException {
+    Found found = only();
+    if (found != null && found.obstacle != null) {
+      throw new ProbeException(found.obstacle);
+    }
+    return Optional.ofNullable(found).map(Found::etcd);
+  }
+
+  /**
+   * Returns the machine's member, or null. A member in the host's network hides those in pods and
+   * containers, and a system service hides those of regular users.
+   *
+   * @throws ProbeException if several remain
+   */
+  @Nullable Found only() throws ProbeException {
+    List<EtcdProcess> processes =
+        prefer(prefer(members(), EtcdFinder::isService), EtcdProcess::inOurNetwork);
+    // The node's own member may have crashed while an application's etcd still runs in a pod.
+    if (processes.stream().noneMatch(each -> isService(each) && each.inOurNetwork())) {
+      Found installed = installed();
+      if (installed != null && processes.stream().noneMatch(each -> uses(each, installed))) {
+        return installed;
+      }
+    }
+    List<Found> found =
+        processes.stream().flatMap(each -> Stream.ofNullable(read(each, null))).toList();
+    if (found.size() > 1) {
+      throw new ProbeException(
+          "%d etcd processes run on this machine. Choose one with --endpoints: %s%s"
+              .formatted(
+                  found.size(),
+                  found.stream()
+                      .map(each -> each.etcd.endpoint().toString())
+                      .sorted()
+                      .limit(MAX_LISTED)
+                      .collect(Collectors.joining(", ")),
+                  found.size() > MAX_LISTED ? ", ..." : ""));
+    }
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Returns the machine's member if there is exactly one and it is trusted, or else null. */
+  @Nullable Found onlyTrusted() {
+    try {
+      Found found = only();
+      return found != null && found.trusted ? found : null;
+    } catch (ProbeException several) {
+      return null;
+    }
+  }
+
+  /** Returns whether a process has the data directory of an installed layout open. */
+  private static boolean uses(EtcdProcess process, Found installed) {
+    String data = process.dataDirectory();
+    return data != null && process.ourPath(Path.of(data)).equals(installed.etcd.dataDirectory());
+  }
+
+  /** Returns the member that listens at an endpoint, or null if none or several do. */
+  @Nullable Found at(ClientUrl endpoint) {
+    List<Found> found =
+        members().stream().flatMap(each -> Stream.ofNullable(read(each, endpoint))).toList();
+    found = prefer(found, Found::trusted);
+    if (found.isEmpty() && LocalEndpoint.here(endpoint)) {
+      Found installed = installed();
+      return installed != null && same(ClientUrl.of(installed.etcd.endpoint()), endpoint)
+          ? installed
+          : null;
+    }
+    return found.size() == 1 ? found.getFirst() : null;
+  }
+
+  /** Returns whether an endpoint is the peer URL of a member on this machine. */
+  boolean isPeerPort(ClientUrl endpoint) {
+    return LocalEndpoint.here(endpoint)
+        && members().stream()
+            .filter(EtcdProcess::inOurNetwork)
+            .flatMap(each -> Stream.ofNullable(LocalMembers.settings(each)))
+            .flatMap(settings -> settings.urls("listen-peer-urls").stream())
+            .anyMatch(url -> url.port() == endpoint.port());
+  }
+
+  /** See {@link LocalEtcd#futureDataDirectory()}. */
+  Path futureDataDirectory() {
+    Layout layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
+    return dataDirectory(settings(layout));
+  }
+
+  private List<EtcdProcess> members() {
+    return EtcdProcess.all(root.resolve("proc")).stream().filter(EtcdFinder::isMember).toList();
+  }
+
+  /** Excludes k3s without etcd, and the proxies that OpenShift runs next to a member. */
+  private static boolean isMember(EtcdProcess process) {
+    List<String> line = process.commandLine();
+    return process.isK3s()
+        ? process.dataDirectory() != null
+        : line.size() < 2 || !Set.of("grpc-proxy", "gateway").contains(line.get(1));
+  }
+
+  private static boolean isService(EtcdProcess process) {
+    return process.isTrusted() || process.owner().isSystemAccount();
+  }
+
+  private static <T> List<T> prefer(List<T> all, Predicate<T> preferred) {
+    return all.stream().anyMatch(preferred) ? all.stream().filter(preferred).toList() : all;
+  }
+
+  /**
+   * Reads a running member.
+   *
+   * @param wanted the endpoint that it must listen at; null for any
+   * @return null if it does not, or if its options are not usable
+   */
+  private @Nullable Found read(EtcdProcess process, @Nullable ClientUrl wanted) {
+    try {
+      StartSettings settings =
+          Objects.requireNonNullElse(LocalMembers.settings(process), StartSettings.of(List.of()));
+      return process.isInspectable()
+          ? inspect(process, settings, wanted)
+          : guess(process, settings, wanted);
+    } catch (InvalidPathException impossibleForEtcd) {
+      return null;
+    }
+  }
+
+  private @Nullable Found inspect(
+      EtcdProcess process, StartSettings settings, @Nullable ClientUrl wanted) {
+    List<ClientUrl> urls = reachable(process, settings, wanted);
+    if (wanted != null && urls.isEmpty()) {
+      return null;
+    }
+    String open = process.dataDirectory();
+    String data = open == null ? settings.value("data-dir") : open;
+    Layout layout = layout(process, data, settings);
+    MemberCertificates certificates = new MemberCertificates(settings, process::text);
+    ClientUrl url = best(urls, certificates);
+    Access access = access(certificates, url, file -> process.ourPath(process.absolute(file)));
+    Matcher docker = DOCKER.matcher(process.cgroups());
+    Matcher unit = UNIT.matcher(process.cgroups());
+    boolean inDocker = docker.find() && !docker.group().equals(ourContainer());
+    boolean named = !layout.equals(Layout.OTHER);
+    Path shown = data == null ? null : process.ourPath(process.absolute(data));
+    LocalEtcd etcd =
+        new LocalEtcd(
+            !named && inDocker ? "Docker" : layout.name(),
+            true,
+            URI.create(url.toString()),
+            data != null && shown != null && shown.startsWith(process.root())
+                ? process.absolute(data)
+                : shown,
+            process.probeDirectory(),
+            inDocker
+                ? "docker logs --tail 50 " + docker.group(1)
+                : unit.find() ? "journalctl -u " + unit.group(1) + " -n 50" : layout.logCommand(),
+            process.isTrusted() ? access : guarded(access, process),
+            settings.reading().timing());
+    String obstacle = null;
+    if (urls.isEmpty()) {
+      obstacle =
+          etcd.name()
+              + " runs here, but has no client URL that we can reach. Pass its address with"
+              + " --endpoints.";
+    } else if (url.secure() && certificates.requiresClient() && access.certificate() == null) {
+      obstacle =
+          "%s at %s requires a client certificate, and none of its own can be used. Pass --cert and --key."
+              .formatted(etcd.name(), url.authority());
+    }
+    return new Found(etcd, isService(process), obstacle);
+  }
+
+  /** Returns the Docker container that this process runs in, or an empty string. */
+  private String ourContainer() {
+    Matcher docker = DOCKER.matcher(Objects.requireNonNullElse(text("/proc/self/cgroup"), ""));
+    return docker.find() ? docker.group() : "";
+  }
+
+  /**
+   * Reads a member that we may not inspect. Only its command line is visible, and anyone could have
+   * written that, so the files come from its layout.
+   */
+  private @Nullable Found guess(
+      EtcdProcess process, StartSettings flags, @Nullable ClientUrl wanted) {
+    Layout layout = layout(process, flags.value("data-dir"), flags);
+    boolean hasUrls = flags.value("listen-client-urls") != null;
+    if (layout.equals(Layout.OTHER) && !hasUrls) {
+      layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
+    }
+    StartSettings files = settings(layout);
+    List<ClientUrl> urls = reachable(process, hasUrls ? flags : files, wanted);
+    if (wanted != null && urls.isEmpty()) {
+      return null;
+    }
+    String data = flags.value("data-dir");
+    Path directory =
+        data != null ? Path.of(data) : layout.equals(Layout.OTHER) ? null : dataDirectory(files);
+    return fromFiles(layout, files, urls, true, directory, isService(process));
+  }
+
+  /** Returns the member that an installed layout has data for, or null. */
+  private @Nullable Found installed() {
+    for (Layout layout : Layout.ALL) {
+      if (!isInstalled(layout)) {
+        continue;
+      }
+      StartSettings settings = settings(layout);
+      Path data = dataDirectory(settings);
+      if (mayHoldMember(data)) {
+        List<ClientUrl> urls = settings.clientUrls(List.of(DEFAULT_URL.host()));
+        // A process can be hidden from us, as from a container without the host's PIDs.
+        boolean running = urls.stream().anyMatch(url -> isListening(url.port()));
+        Found found = fromFiles(layout, settings, urls, running, data, true);
+        return running || Files.isDirectory(data.resolve("member"))
+            ? found
+            : new Found(
+                found.etcd,
+                true,
+                OneLine.of(
+                    "no permission to look for etcd in "
+                        + data
+                        + ". Run with sudo, or pass --endpoints."));
+      }
+    }
+    return null;
+  }
+
+  private Found fromFiles(
+      Layout layout,
+      StartSettings settings,
+      List<ClientUrl> urls,
+      boolean running,
+      @Nullable Path data,
+      boolean trusted) {
+    MemberCertificates certificates = new MemberCertificates(settings, this::text);
+    ClientUrl url = best(urls, certificates);
+    Access access = access(certificates, url, this::path);
+    String wal = settings.value("wal-dir");
+    Path directory = wal == null ? dataDirectory(settings) : path(wal);
+    LocalEtcd etcd =
+        new LocalEtcd(
+            layout.name(),
+            running,
+            URI.create(url.toString()),
+            data,
+            dataDirectory(settings).equals(data) && Files.isWritable(directory) ? directory : null,
+            layout.logCommand(),
+            access,
+            text(layout.settingsFile()) == null ? null : settings.reading().timing());
+    boolean denied = running && url.secure() && access.certificate() == null;
+    return new Found(
+        etcd,
+        trusted,
+        denied
+            ? "%s at %s requires TLS, and this user can't read its certificates. Run with sudo, or pass --cacert, --cert and --key."
+                .formatted(etcd.name(), url.authority())
+            : null);
+  }
+
+  private static Layout layout(EtcdProcess process, @Nullable String data, StartSettings settings) {
+    String traits =
+        String.join(
+            " ",
+            process.isK3s() ? "k3s" : "etcd",
+            Objects.requireNonNullElse(data, ""),
+            Objects.requireNonNullElse(settings.value("cert-file"), ""));
+    return Layout.ALL.stream()
+        .filter(layout -> layout.signature().matcher(traits).find())
+        .findFirst()
+        .orElse(Layout.OTHER);
+  }
+
+  /**
+   * Returns a member's client URLs at addresses of this machine or of its container. Any other URL
+   * is dropped, because a process can claim any.
+   */
+  private static List<ClientUrl> reachable(
+      EtcdProcess process, StartSettings settings, @Nullable ClientUrl wanted) {
+    List<ClientUrl> urls;
+    if (process.inOurNetwork()) {
+      List<String> hosts = new ArrayList<>(List.of(DEFAULT_URL.host()));
+      settings.urls("advertise-client-urls").forEach(url -> hosts.add(url.host()));
+      if (wanted != null) {
+        hosts.add(wanted.host());
+      }
+      urls = settings.clientUrls(hosts).stream().filter(LocalEndpoint::here).toList();
+    } else {
+      urls = LocalMembers.containerUrls(process, settings);
+    }
+    return urls.stream().filter(url -> wanted == null || same(url, wanted)).toList();
+  }
+
+  /** Returns whether two URLs have the same address and port. */
+  static boolean same(ClientUrl one, ClientUrl other) {
+    return one.authority()
+        .replaceFirst("^localhost:", "127.0.0.1:")
+        .equals(other.authority().replaceFirst("^localhost:", "127.0.0.1:"));
+  }
+
+  /** Prefers a URL that the certificate is valid for, and then the loopback address. */
+  private static ClientUrl best(List<ClientUrl> urls, MemberCertificates certificates) {
+    return urls.stream()
+        .min(
+            Comparator.comparing((ClientUrl url) -> !certificates.covers(url))
+                .thenComparing(url -> !url.host().equals(DEFAULT_URL.host())))
+        .orElse(DEFAULT_URL);
+  }
+
+  private static Access access(
+      MemberCertificates certificates, ClientUrl url, Function<String, Path> paths) {
+    String ca = certificates.ca();
+    MemberCertificates.Pair client = certificates.client();
+    return new Access(
+        ca == null ? null : paths.apply(ca),
+        client == null ? null : paths.apply(client.certificate()),
+        client == null ? null : paths.apply(client.key()),
+        certificates.covers(url) ? null : certificates.names().getFirst().replace('*', 'x'),
+        null,
+        null);
+  }
+
+  private static Access guarded(Access access, EtcdProcess process) {
+    Set<Path> files =
+        Stream.of(access.trustedCa(), access.certificate(), access.key())
+            .filter(Objects::nonNull)
+            .collect(Collectors.toUnmodifiableSet());
+    return new Access(
+        access.trustedCa(),
+        access.certificate(),
+        access.key(),
+        access.serverName(),
+        null,
+        null,
+        null,
+        new OwnerFiles(process.owner(), process.root(), files));
+  }
+
+  private boolean isInstalled(Layout layout) {
+    return Files.exists(path(layout.marker()));
+  }
+
+  private StartSettings settings(Layout layout) {
+    Map<String, String> values = new HashMap<>(layout.defaults());
+    String text = Objects.requireNonNullElse(text(layout.settingsFile()), "");
+    if (layout.settingsFile().endsWith("/config")) {
+      values.putAll(Objects.requireNonNullElse(LocalMembers.keys(text), Map.of()));
+    }
+    SETTING
+        .matcher(text)
+        .results()
+        .filter(each -> !each.group(2).isEmpty())
+        .forEach(each ->
+            values.put(each.group(1).toLowerCase(Locale.ROOT).replace('_', '-'), each.group(2)));
+    return StartSettings.ofFile(values);
+  }
+
+  private Path dataDirectory(StartSettings settings) {
+    return path(Objects.requireNonNull(settings.value("data-dir")));
+  }
+
+  /** Returns whether a directory holds a member, or may hold one that we can't see. */
+  private static boolean mayHoldMember(Path data) {
+    try {
+      return Files.readAttributes(data.resolve("member"), BasicFileAttributes.class).isDirectory();
+    } catch (AccessDeniedException denied) {
+      Path closed = data;
+      while (closed.getParent() != null && !Files.exists(closed)) {
+        closed = closed.getParent();
+      }
+      return !hasNoSubdirectory(closed);
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  /** On ext4 and XFS, a directory has two links plus one for each subdirectory. */
+  private static boolean hasNoSubdirectory(Path directory) {
+    try {
+      return Integer.valueOf(2).equals(Files.getAttribute(directory, "unix:nlink"));
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+
+  /** Returns whether a TCP socket listens at a port (state 0A in /proc/net/tcp). */
+  private boolean isListening(int port) {
+    Pattern socket = Pattern.compile(":%04X 0+:0000 0A ".formatted(port));
+    return Stream.of("tcp", "tcp6")
+        .map(table -> text("/proc/self/net/" + table))
+        .anyMatch(table -> table != null && socket.matcher(table).find());
+  }
+
+  private Path path(String file) {
+    return Path.of(root + "/" + file);
+  }
+
+  private @Nullable String text(String file) {
+    return Files.isRegularFile(path(file)) ? SmallFile.head(path(file), MAX_FILE_BYTES) : null;
+  }
+}

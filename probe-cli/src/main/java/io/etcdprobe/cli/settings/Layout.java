@@ -1,0 +1,121 @@
+package io.etcdprobe.cli.settings;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Where a distribution puts etcd. A running member is read from its process, and its layout only
+ * gives it a name. The paths are for a member that is stopped, or that we may not inspect.
+ *
+ * @param name for the user
+ * @param signature matches the program, the data directory or the server certificate of a process
+ * @param marker a path that exists if the distribution is installed
+ * @param settingsFile etcd's flags (a pod manifest), environment file or configuration file; empty
+ *     if there is none that we can parse
+ * @param defaults the options that apply unless that file sets them; always with {@code data-dir}
+ * @param logCommand prints etcd's recent log, also after etcd has exited
+ */
+record Layout(
+    String name,
+    Pattern signature,
+    String marker,
+    String settingsFile,
+    Map<String, String> defaults,
+    String logCommand) {
+
+  /** Reads the kubelet's copy of the log, which needs neither crictl nor an API server. */
+  private static final String POD_LOG = "tail -n 50 /var/log/pods/%s_etcd-*/etcd/*.log";
+
+  private static final String UNIT_LOG = "journalctl -u etcd -n 50";
+
+  /** Any other installation. It matches every process, so it comes last. */
+  static final Layout OTHER =
+      new Layout(
+          "",
+          Pattern.compile(""),
+          "/var/lib/etcd",
+          "",
+          Map.of("data-dir", "/var/lib/etcd"),
+          "journalctl -t etcd -n 50");
+
+  /**
+   * The layouts; the first match counts. Their sources are:
+   *
+   * <ul>
+   *   <li>k3s and RKE2: k3s-io/k3s, pkg/etcd/etcd.go and pkg/daemons/executor (ToConfigFile)
+   *   <li>k0s: k0sproject/k0s, pkg/component/controller/etcd.go
+   *   <li>OpenShift: openshift/cluster-etcd-operator, bindata/etcd/pod.yaml
+   *   <li>kubespray: kubernetes-sigs/kubespray, roles/etcd/templates/etcd.env.j2
+   *   <li>kubeadm: kubernetes/kubernetes, cmd/kubeadm/app/phases/etcd/local.go
+   *   <li>Red Hat and Debian: etcd.service and its EnvironmentFile in their etcd packages
+   * </ul>
+   */
+  static final List<Layout> ALL =
+      List.of(
+          rancher("k3s", "k3s", "^k3s", "journalctl -u k3s -n 50"),
+          rancher("RKE2", "rke2", "/server/db/etcd\\b", POD_LOG.formatted("kube-system")),
+          new Layout(
+              "k0s",
+              Pattern.compile("/k0s/"),
+              "/var/lib/k0s/pki/etcd",
+              "",
+              tls("/var/lib/k0s/etcd", "/var/lib/k0s/pki/etcd/", "ca.crt", "server"),
+              "journalctl -u k0scontroller -g component=etcd -n 50"),
+          new Layout(
+              "OpenShift",
+              Pattern.compile("/etc/kubernetes/static-pod-certs/"),
+              "/etc/kubernetes/static-pod-resources/etcd-certs",
+              "",
+              Map.of("data-dir", "/var/lib/etcd", "listen-client-urls", "https://127.0.0.1:2379"),
+              POD_LOG.formatted("openshift-etcd")),
+          new Layout(
+              "kubespray",
+              Pattern.compile("/etc/ssl/etcd/ssl/member-"),
+              "/etc/etcd.env",
+              "/etc/etcd.env",
+              Map.of("data-dir", "/var/lib/etcd"),
+              UNIT_LOG),
+          new Layout(
+              "kubeadm",
+              Pattern.compile("/etcd/server\\.crt$"),
+              "/etc/kubernetes/pki/etcd",
+              "/etc/kubernetes/manifests/etcd.yaml",
+              tls("/var/lib/etcd", "/etc/kubernetes/pki/etcd/", "ca.crt", "server"),
+              POD_LOG.formatted("kube-system")),
+          new Layout(
+              "Red Hat package",
+              Pattern.compile(" /var/lib/etcd/default\\.etcd "),
+              "/etc/etcd/etcd.conf",
+              "/etc/etcd/etcd.conf",
+              Map.of("data-dir", "/var/lib/etcd/default.etcd"),
+              UNIT_LOG),
+          new Layout(
+              "Debian package",
+              Pattern.compile(" /var/lib/etcd/default "),
+              "/etc/default/etcd",
+              "/etc/default/etcd",
+              Map.of("data-dir", "/var/lib/etcd/default"),
+              UNIT_LOG),
+          OTHER);
+
+  private static Layout rancher(String name, String product, String signature, String logCommand) {
+    String server = "/var/lib/rancher/" + product + "/server";
+    return new Layout(
+        name,
+        Pattern.compile(signature),
+        server,
+        server + "/db/etcd/config",
+        tls(server + "/db/etcd", server + "/tls/etcd/", "server-ca.crt", "server-client"),
+        logCommand);
+  }
+
+  private static Map<String, String> tls(String data, String directory, String ca, String server) {
+    return Map.of(
+        "data-dir", data,
+        "listen-client-urls", "https://127.0.0.1:2379",
+        "trusted-ca-file", directory + ca,
+        "cert-file", directory + server + ".crt",
+        "key-file", directory + server + ".key");
+  }
+}

@@ -1,0 +1,66 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.Access;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The etcd member on this machine. See docs/discovery.md for how it is found.
+ *
+ * @param distribution "kubeadm", "RKE2", "Debian package", "Docker" and so on; empty if unknown
+ * @param running false if a data directory holds a member but etcd is stopped or has crashed
+ * @param endpoint its client URL
+ * @param dataDirectory its data directory, to show to the user; null if unknown
+ * @param usableWalDirectory a directory on the WAL's volume that we may open and write in, usually
+ *     the data directory; null if there is none, or we lack the permission
+ * @param logCommand a command that prints etcd's recent log, such as {@code journalctl -u etcd -n
+ *     50}
+ * @param access the CA and the client certificate that it accepts
+ * @param timing its heartbeat interval and election timeout; null if unknown
+ */
+public record LocalEtcd(
+    String distribution,
+    boolean running,
+    URI endpoint,
+    @Nullable Path dataDirectory,
+    @Nullable Path usableWalDirectory,
+    String logCommand,
+    Access access,
+    @Nullable ElectionTiming timing) {
+
+  /**
+   * Finds the member on this machine. It makes no request to it.
+   *
+   * @return empty if this machine has no etcd
+   * @throws ProbeException with one line for the user if we lack a permission, or if there are
+   *     several members
+   */
+  public static Optional<LocalEtcd> find() throws ProbeException {
+    return EtcdFinder.SYSTEM.find();
+  }
+
+  /**
+   * Returns the directory in which etcd would keep its data on this machine: that of the installed
+   * distribution, or {@code /var/lib/etcd}. The directory may not exist yet.
+   */
+  public static Path futureDataDirectory() {
+    return EtcdFinder.SYSTEM.futureDataDirectory();
+  }
+
+  /** Returns "etcd (kubeadm)", or "etcd" if the distribution is unknown. */
+  public String name() {
+    return distribution.isEmpty() ? "etcd" : "etcd (" + distribution + ")";
+  }
+
+  /** Returns the line that tells the user what was found. */
+  public String summary() {
+    return OneLine.of(
+        (running ? "Found " + name() + " at " + endpoint : "Found " + name() + ", not running")
+            + (dataDirectory == null ? "" : ", data in " + dataDirectory));
+  }
+}

@@ -1,0 +1,109 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.EtcdFinder.Found;
+import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.live.loop.MemberSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Completes the user's settings from the etcd member on this machine. */
+public final class LocalSettings {
+
+  /** Covers the first TLS handshake of this process on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private LocalSettings() {}
+
+  /**
+   * Fills in the endpoint and the certificates that the user did not set.
+   *
+   * @throws ProbeException if no endpoints are given, and the user must choose a member or grant a
+   *     permission. The settings are then unchanged
+   */
+  public static void complete(Settings settings) throws ProbeException {
+    complete(settings, EtcdFinder.SYSTEM);
+  }
+
+  static void complete(Settings settings, EtcdFinder finder) throws ProbeException {
+    if (settings.endpointsGiven()) {
+      completeGiven(settings, finder);
+      return;
+    }
+    Found found = finder.only();
+    if (found == null) {
+      return;
+    }
+    boolean ownFiles = settings.given(ClusterOptions.CACERT) || settings.given(ClusterOptions.CERT);
+    if (found.obstacle() != null && !ownFiles) {
+      throw new ProbeException(found.obstacle());
+    }
+    if (!maySendPassword(settings, found)) {
+      throw new ProbeException(
+          "the local etcd %s, so the password was not sent. To send it, pass --endpoints %s"
+              .formatted(
+                  found.trusted() ? "does not use TLS" : "belongs to another user",
+                  found.etcd().endpoint()));
+    }
+    settings.connectTo(found.etcd());
+    settings.useCertificates(found.etcd());
+  }
+
+  private static boolean maySendPassword(Settings settings, Found found) {
+    return !settings.given(ClusterOptions.USER)
+        || (found.trusted() && ClientUrl.of(found.etcd().endpoint()).secure());
+  }
+
+  /** Uses the local certificates only if every given endpoint belongs to the local cluster. */
+  private static void completeGiven(Settings settings, EtcdFinder finder) {
+    List<ClientUrl> others;
+    try {
+      others = new ArrayList<>(AccessOptions.uris(settings).stream().map(ClientUrl::of).toList());
+    } catch (UsageException reportedByTheCaller) {
+      return;
+    }
+    Found found = null;
+    for (int i = 0; found == null && i < others.size(); i++) {
+      found = finder.at(others.get(i));
+      if (found != null) {
+        others.remove(i);
+        settings.connectTo(found.etcd());
+      }
+    }
+    if (settings.given(ClusterOptions.CERT) && settings.given(ClusterOptions.CACERT)) {
+      return;
+    }
+    found = found == null ? finder.onlyTrusted() : found;
+    if (found != null
+        && ClientUrl.of(found.etcd().endpoint()).secure()
+        && maySendPassword(settings, found)
+        && (others.isEmpty() || areMembers(others, found.etcd()))) {
+      settings.useCertificates(found.etcd());
+    }
+  }
+
+  /** Asks the local member whether all URLs are client URLs of its cluster. */
+  private static boolean areMembers(List<ClientUrl> urls, LocalEtcd etcd) {
+    try (MemberSources sources = new MemberSources(etcd.access(), TIMEOUT);
+        MemberSource local = sources.source(etcd.endpoint())) {
+      List<MemberInfo> members = local.members().answer();
+      return members != null
+          && urls.stream()
+              .allMatch(url -> members.stream().anyMatch(each -> has(each.clientUrls(), url)));
+    } catch (AccessException unusable) {
+      return false;
+    }
+  }
+
+  /** Returns whether one of a member's URLs has the given address and port. */
+  static boolean has(List<String> urls, ClientUrl url) {
+    return urls.stream()
+        .anyMatch(
+            each -> ClientUrl.unusable(each) == null && EtcdFinder.same(ClientUrl.of(each), url));
+  }
+}

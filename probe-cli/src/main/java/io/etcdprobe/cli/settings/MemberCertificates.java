@@ -1,0 +1,162 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.start.StartSettings;
+import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses a CA and a client certificate among the files that a member was started with. */
+final class MemberCertificates {
+
+  /** The extended key usage for TLS clients (RFC 5280, 4.2.1.12). */
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+  /** The types of subject alternative names for DNS names and IP addresses. */
+  private static final List<Integer> HOST_NAMES = List.of(2, 7);
+
+  /** The names of a certificate file and its key file, as the member sees them. */
+  record Pair(String certificate, String key) {}
+
+  private final StartSettings settings;
+  private final Function<String, @Nullable String> files;
+  private final @Nullable String serverFile;
+  private final List<X509Certificate> server;
+
+  /**
+   * @param files returns the text of a file, or null if it must not or can't be read
+   */
+  MemberCertificates(StartSettings settings, Function<String, @Nullable String> files) {
+    this.settings = settings;
+    this.files = files;
+    String given = settings.value("cert-file");
+    String data = settings.value("data-dir");
+    // With --auto-tls, etcd writes a self-signed certificate (embed/config.go, ClientSelfCert).
+    serverFile = given != null || data == null ? given : data + "/fixtures/client/cert.pem";
+    server = read(serverFile);
+  }
+
+  /** Returns the file that verifies the server certificate, or null to use the system's CAs. */
+  @Nullable String ca() {
+    return Stream.of(
+            settings.value("trusted-ca-file"), settings.value("peer-trusted-ca-file"), serverFile)
+        .filter(file -> isSigned(server, read(file)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns whether the member asks clients for a certificate, which a trusted CA implies. */
+  boolean requiresClient() {
+    return settings.value("trusted-ca-file") != null;
+  }
+
+  /**
+   * Returns a client certificate that the member accepts, or null. Prefers those that kubeadm and
+   * k3s issue for clients to the member's own, and a valid one to an expired one.
+   */
+  @Nullable Pair client() {
+    String ca = settings.value("trusted-ca-file");
+    if (ca == null) {
+      return null;
+    }
+    List<Pair> pairs = new ArrayList<>();
+    for (String name : List.of("healthcheck-client", "client")) {
+      String file = ca.substring(0, ca.lastIndexOf('/') + 1) + name;
+      pairs.add(new Pair(file + ".crt", file + ".key"));
+    }
+    for (String prefix : List.of("client-", "", "peer-client-", "peer-")) {
+      String certificate = settings.value(prefix + "cert-file");
+      String key = settings.value(prefix + "key-file");
+      if (certificate != null && key != null) {
+        pairs.add(new Pair(certificate, key));
+      }
+    }
+    List<X509Certificate> trusted = read(ca);
+    return pairs.stream()
+        .filter(pair -> isClient(read(pair.certificate), trusted) && files.apply(pair.key) != null)
+        .min(Comparator.comparing(pair -> read(pair.certificate).stream().anyMatch(this::expired)))
+        .orElse(null);
+  }
+
+  private boolean expired(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+  }
+
+  /** Returns whether the server certificate is valid for a URL; true if we can't tell. */
+  boolean covers(ClientUrl url) {
+    String host = url.numeric() ? InetAddress.ofLiteral(url.host()).getHostAddress() : url.host();
+    return !url.secure() || names().isEmpty() || names().contains(host);
+  }
+
+  /** Returns the host names and addresses in the server certificate. */
+  List<String> names() {
+    try {
+      Collection<List<?>> names =
+          server.isEmpty() ? null : server.getFirst().getSubjectAlternativeNames();
+      return names == null
+          ? List.of()
+          : names.stream()
+              .filter(name -> HOST_NAMES.stream().anyMatch(type -> type.equals(name.get(0))))
+              .map(name -> String.valueOf(name.get(1)))
+              .toList();
+    } catch (CertificateException malformed) {
+      return List.of();
+    }
+  }
+
+  private static boolean isClient(List<X509Certificate> chain, List<X509Certificate> trusted) {
+    if (!isSigned(chain, trusted)) {
+      return false;
+    }
+    try {
+      List<String> usages = chain.getFirst().getExtendedKeyUsage();
+      return usages == null || usages.contains(CLIENT_AUTH);
+    } catch (CertificateException malformed) {
+      return false;
+    }
+  }
+
+  private static boolean isSigned(List<X509Certificate> chain, List<X509Certificate> trusted) {
+    return chain.stream().anyMatch(each -> trusted.stream().anyMatch(ca -> isSigned(each, ca)));
+  }
+
+  private static boolean isSigned(X509Certificate certificate, X509Certificate ca) {
+    try {
+      certificate.verify(ca.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException other) {
+      return false;
+    }
+  }
+
+  private List<X509Certificate> read(@Nullable String file) {
+    String text = file == null ? null : files.apply(file);
+    if (text == null) {
+      return List.of();
+    }
+    // The factory rejects a file that also holds a key.
+    String pem = text.replaceAll("-----BEGIN [A-Z ]*KEY-----[^-]*-----END [A-Z ]*KEY-----", "");
+    try {
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificates(
+              new ByteArrayInputStream(pem.strip().getBytes(StandardCharsets.UTF_8)))
+          .stream()
+          .map(X509Certificate.class::cast)
+          .toList();
+    } catch (CertificateException malformed) {
+      return List.of();
+    }
+  }
+}
