@@ -117,8 +117,8 @@ public class UsageTest {
         "2|disk --format=npd --like=a:1 .|--format npd must end within 5s, and this measures",
         "2|preflight run --format=npd --members=a,b --token-file=/no|--format npd must end within"
             + " 5s",
-        "3|check --sidecar=a:1 --duration=5s --format=nagios|--duration does not work with --sidecar"
-            + " has",
+        "3|check --sidecar=a:1 --duration=5s --format=nagios|--duration does not work with"
+            + " --sidecar",
         "3|explain --format=nagios /no/log|/no/log does not exist",
         "3|check --sidecar=ftp://a:1 --format=nagios|--sidecar: ",
         "3|check --sidecar=127.0.0.1:1 --format=nagios|no sidecar listens there",

@@ -73,7 +73,7 @@ class MonitorsIT {
       Check detector = () -> detector(installed, port);
 
       Checked well = until(icinga, checked -> checked.status == 0);
-      assertThat(well.output).startsWith("OK: m1 is the leader in term ").contains(" | '");
+      assertThat(well.output).startsWith("OK: m1 is healthy; m1 leads in term ").contains(" | '");
       assertThat(until(nagios, checked -> checked.status == 0).output)
           .startsWith("OK: m1 is the leader");
       assertThat(until(detector, checked -> checked.status == 0).output)
@@ -81,11 +81,11 @@ class MonitorsIT {
 
       member.close();
       Checked gone = until(icinga, checked -> checked.status == 1 || checked.status == 2);
-      assertThat(gone.output).matches("(WARNING|CRITICAL): m1 member down: .* What to do: .*");
+      assertThat(gone.output).matches("(WARNING|CRITICAL): m1: member down - .*`.*`.*");
       assertThat(nagios.run().status).isEqualTo(gone.status);
       Checked condition = detector.run();
       assertThat(condition.status).isEqualTo(1);
-      assertThat(condition.output).contains(": m1 member down: ");
+      assertThat(condition.output).contains(": m1: member down - ");
     }
   }
 

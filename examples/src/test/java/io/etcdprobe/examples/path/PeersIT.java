@@ -250,7 +250,7 @@ class PeersIT {
       complaints.add("the watch gave no report: " + said);
       return complaints;
     }
-    JsonNode paths = new ObjectMapper().readTree(said).at("/peers/paths");
+    JsonNode paths = new ObjectMapper().readTree(said).at("/watch/peers/paths");
     if (paths.size() != HOSTS.size() - 1) {
       complaints.add("the watch shows other paths than expected: " + said);
     }

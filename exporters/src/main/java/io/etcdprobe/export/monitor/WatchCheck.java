@@ -1,17 +1,18 @@
 package io.etcdprobe.export.monitor;
 
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.export.text.watch.ReachabilityText;
+import io.etcdprobe.export.text.Quantity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A cluster for monitoring systems: the worst finding with its advice, the names of the others, and
@@ -23,85 +24,61 @@ record WatchCheck(WatchReport report) {
   private static final List<String> LATENCIES = List.of("put", "linearizable-read", "fsync-p99");
 
   CheckResult result() {
-    List<Finding> wrong =
-        report.findings().stream().filter(finding -> finding.severity() != Severity.INFO).toList();
-    if (report.status() == WatchStatus.UNKNOWN) {
-      String reason = unseen();
-      return new CheckResult(report.status(), reason, reason, figures());
+    Headline headline = Headline.of(report);
+    Finding lead = headline.finding().orElse(null);
+    if (lead == null) {
+      String text = report.status() == WatchStatus.UNKNOWN ? unknown() : healthy(headline);
+      return new CheckResult(report.status(), text, text, figures());
     }
-    if (wrong.isEmpty()) {
-      String healthy =
-          oneOfSeveral() ? availability() + "; " + leader() : leader() + "; " + availability();
-      return new CheckResult(report.status(), healthy, healthy, figures());
-    }
-    Finding worst = wrong.getFirst();
-    return new CheckResult(
-        report.status(),
-        identity(worst) + ": " + worst.text(),
-        identity(worst)
-            + ": "
-            + worst.text()
-            + (worst.impact().isEmpty() ? "" : ". " + worst.impact().replaceFirst("\\.$", ""))
-            + (worst.advice().isEmpty() ? "" : ". What to do: " + worst.advice())
-            + others(wrong.subList(1, wrong.size())),
-        figures());
+    String brief = headline.title() + " - " + lead.text();
+    String text =
+        Stream.of(brief + ".", lead.impact(), lead.advice(), others(lead))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" "));
+    return new CheckResult(report.status(), brief, text, figures());
   }
 
-  /** Whether the report is about one member of a larger cluster ({@link WatchReport#of}). */
-  private boolean oneOfSeveral() {
-    return report.known() == 1 && report.cluster().size() > 1;
+  private String healthy(Headline headline) {
+    WatchReport.Cluster cluster = report.cluster();
+    // A report on the local member leaves the others out on purpose.
+    String title =
+        report.known() == 1 && report.answering() == 1
+            ? report.members().getFirst().name() + " is healthy"
+            : headline.title();
+    long unseen = report.members().stream().filter(MemberReport::diskUnseen).count();
+    return title
+        + (cluster.leader().isEmpty()
+            ? "; no leader is known"
+            : "; " + cluster.leader() + " leads in term " + cluster.term())
+        + (unseen == 0
+            ? ""
+            : "; " + Quantity.count(unseen, "disk is", "disks are") + " not visible");
   }
 
-  private String availability() {
-    return oneOfSeveral() && report.answering() == 1
-        ? report.members().getFirst().name() + " answers" + ReachabilityText.disks(report)
-        : ReachabilityText.of(report);
-  }
-
-  private String leader() {
-    return report.cluster().leader().isEmpty()
-        ? "no leader is known"
-        : report.cluster().leader() + " is the leader in term " + report.cluster().term();
-  }
-
-  /**
-   * Which members do not answer, and why: the reason is on one line with the first member's name.
-   */
-  private String unseen() {
-    if (report.members().isEmpty()) {
-      return "the member has not answered yet";
-    }
+  /** Returns why there is no verdict, with the first member's error if no member responds. */
+  private String unknown() {
     if (report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
-      return report.whyUnknown() + "; " + availability();
+      return report.whyUnknown();
     }
     for (MemberReport member : report.members()) {
-      Map<String, String> troubles = new TreeMap<>(member.troubles());
-      if (!troubles.isEmpty()) {
-        // Metrics alone do not show that a member takes requests.
-        return (report.answering() > 0 ? "no answer over gRPC from " : "cannot see ")
-            + member.name()
-            + ": "
-            + troubles.getOrDefault("status", troubles.values().iterator().next())
-            + "; "
-            + availability();
+      Map<String, String> errors = member.troubles();
+      if (!errors.isEmpty()) {
+        // Metrics alone do not show that a member serves requests.
+        return member.name()
+            + (member.reachable() ? " does not respond over gRPC: " : " does not respond: ")
+            + errors.getOrDefault("status", errors.values().iterator().next());
       }
     }
-    return "nothing is known yet; " + availability();
+    return "no member has responded yet";
   }
 
-  private static String others(List<Finding> others) {
-    return others.isEmpty()
-        ? ""
-        : ". Also: "
-            + others.stream()
-                .map(finding -> identity(finding) + " (" + finding.severity().key() + ")")
-                .collect(Collectors.joining(", "));
-  }
-
-  private static String identity(Finding finding) {
-    return finding.member().equals(Finding.CLUSTER)
-        ? finding.cause().text()
-        : finding.member() + " " + finding.cause().text();
+  private String others(Finding lead) {
+    String others =
+        report.findings().stream()
+            .filter(finding -> finding.severity() != Severity.INFO && !finding.equals(lead))
+            .map(finding -> Headline.title(finding) + " (" + finding.severity().key() + ")")
+            .collect(Collectors.joining(", "));
+    return others.isEmpty() ? "" : "Also " + others;
   }
 
   private List<PerformanceData> figures() {

@@ -96,27 +96,26 @@ class MonitorLineTest {
   void shouldBeginWithTheMemberAndTheCause(Cause cause) {
     Finding finding =
         new Finding(
-            "m1", cause, Severity.CRITICAL, WatchReports.NOW, "so it is", List.of(), "do that");
+            "m1", cause, Severity.CRITICAL, WatchReports.NOW, "so it is", List.of(), "Do that.");
     CheckResult result =
         CheckResult.of(
             WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
 
-    assertThat(brief(result)).isEqualTo("CRITICAL: m1 " + cause.text() + ": so it is");
+    assertThat(brief(result)).isEqualTo("CRITICAL: m1: " + cause.text() + " - so it is");
     assertThat(plugin(result))
-        .startsWith("CRITICAL: m1 " + cause.text() + ": so it is. What to do: do that | ");
+        .startsWith("CRITICAL: m1: " + cause.text() + " - so it is. Do that. | ");
   }
 
   @Test
   void shouldTellTheWorstWithItsAdviceAndNameTheRest() {
     String line = plugin(CheckResult.of(WatchReports.troubled()));
 
+    Finding stalls = WatchReports.stalls();
     assertThat(line)
-        .startsWith(
-            "CRITICAL: m2 disk stalls: an fdatasync of the WAL stood still for at least 1.02")
-        .contains(". What to do: move the leadership away (etcdctl move-leader)")
-        .contains(". Also: m3 member down (critical), m2 database quota (warning) | ");
+        .startsWith("CRITICAL: m2: disk stalls - " + stalls.text())
+        .contains(stalls.advice(), " Also m3: member down (critical), m2: ", " (warning) | ");
     assertThat(brief(CheckResult.of(WatchReports.troubled())))
-        .isEqualTo("CRITICAL: m2 disk stalls: an fdatasync of the WAL stood still for at least...");
+        .startsWith("CRITICAL: m2: disk stalls - " + stalls.text().substring(0, 20));
     assertThat(figures(line))
         .containsEntry("critical", "2;;")
         .containsEntry("warning", "1;;")
@@ -131,11 +130,12 @@ class MonitorLineTest {
     WatchReport healthy = WatchReports.healthy();
     String leader = healthy.cluster().leader();
 
-    assertThat(brief(CheckResult.of(healthy))).startsWith("OK: " + leader + " is the leader");
+    assertThat(brief(CheckResult.of(healthy)))
+        .startsWith("OK: All 3 members are healthy; " + leader);
     assertThat(brief(CheckResult.of(healthy.of(leader))))
-        .isEqualTo("OK: " + leader + " answers; " + leader + " is the leader in term 7");
+        .isEqualTo("OK: " + leader + " is healthy; " + leader + " leads in term 7");
     assertThat(brief(CheckResult.of(healthy.of("nobody"))))
-        .isEqualTo("UNKNOWN: the member has not answered yet");
+        .isEqualTo("UNKNOWN: no member has responded yet");
   }
 
   @Test
@@ -182,7 +182,7 @@ class MonitorLineTest {
   @Test
   void shouldSayWhyNothingIsSeen() {
     assertThat(plugin(CheckResult.of(WatchReports.blind())))
-        .startsWith("UNKNOWN: cannot see https://10.0.0.1:2379: 10.0.0.1:2379: certificate signed");
+        .startsWith("UNKNOWN: https://10.0.0.1:2379 does not respond: 10.0.0.1:2379: certificate");
   }
 
   @Test

@@ -20,10 +20,10 @@ class ApiServersIT {
   @TempDir(factory = MemoryDirectory.class)
   Path data;
 
-  private static String watch(String... options) {
+  private static String check(String... options) {
     return ProbeProcess.inside(
             Stream.concat(Stream.of("check"), Stream.of(options)).toArray(String[]::new))
-        .out();
+        .text();
   }
 
   @Concurrent
@@ -66,7 +66,9 @@ class ApiServersIT {
         "--endpoints=" + member.url(), "--user=probe", "--password-file=" + password
       };
 
-      assertThat(watch(login)).contains("m1").doesNotContain("Kubernetes", "masterleases");
+      assertThat(check(login))
+          .contains("m1")
+          .doesNotContain("Kubernetes", "API server", "masterleases");
 
       member.ctl(
           "--user=root:root",
@@ -76,7 +78,7 @@ class ApiServersIT {
           "--prefix",
           "read",
           "/kubernetes.io/masterleases/");
-      assertThat(watch(login)).contains("Kubernetes API servers: 10.0.0.9\n");
+      assertThat(check(login)).contains("1 API server");
     }
   }
 
@@ -86,8 +88,7 @@ class ApiServersIT {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       cluster.member(0).ctl("put", "/registry/namespaces/kube-system", "");
 
-      assertThat(watch("--endpoints=" + cluster.endpoints()))
-          .contains("Kubernetes API servers: none seen\n");
+      assertThat(check("--endpoints=" + cluster.endpoints())).contains("0 API servers");
     }
   }
 }

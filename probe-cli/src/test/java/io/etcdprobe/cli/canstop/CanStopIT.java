@@ -175,7 +175,7 @@ class CanStopIT {
         Result result = ProbeProcess.inside("can-stop", member, "--endpoints=" + balancer);
         assertThat(result.out()).startsWith("yes: " + member + ": 2 of 3 voting members remain");
       }
-      assertThat(ProbeProcess.inside("check", "--endpoints=" + balancer).out())
+      assertThat(ProbeProcess.inside("check", "-v", "--endpoints=" + balancer).out())
           .contains("m1", "m2", "m3");
     }
   }

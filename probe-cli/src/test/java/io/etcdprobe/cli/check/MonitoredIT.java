@@ -48,18 +48,18 @@ class MonitoredIT {
           onceHealthy("--format=npd", "--endpoints", cluster.url(1) + "," + cluster.url(2));
       Result started = watch("--format=npd", "--endpoints", cluster.endpoints());
 
-      assertThat(well.out()).startsWith("OK: m1 answers; m").hasLineCount(1);
+      assertThat(well.out()).startsWith("OK: m1 is healthy; m").hasLineCount(1);
       assertThat(all.out())
-          .startsWith("OK: m")
-          .contains("3 of 3 members answer", " | 'critical'=0;;;0 ", "'m1_put'=0.")
+          .startsWith("OK: All 3 members are healthy; m")
+          .contains(" | 'critical'=0;;;0 ", "'m1_put'=0.")
           .hasLineCount(1);
       // The other members are not on this node.
-      assertThat(gone.out()).startsWith("CRITICAL: m1 member down: ").hasLineCount(1);
+      assertThat(gone.out()).startsWith("CRITICAL: m1: member down - ").hasLineCount(1);
       assertThat(gone.status()).isEqualTo(1);
-      assertThat(other.out()).startsWith("OK: m2 answers; ");
+      assertThat(other.out()).startsWith("OK: m2 is healthy; ");
       // On a slow machine the start of a JVM leaves too little of the five seconds for a verdict.
       assertThat(started.status() + " " + started.out())
-          .matches("(1 CRITICAL: m1 member down|2 UNKNOWN): .*\n");
+          .matches("(1 CRITICAL: m1: member down -|2 UNKNOWN:) .*\n");
     }
   }
 
@@ -84,7 +84,7 @@ class MonitoredIT {
       sidecar.until("it is down", () -> asked(address, "--local").status() == 2);
 
       Result down = watch(address, "--format=npd");
-      assertThat(down.out()).startsWith("CRITICAL: 127.0.0.1:1 member down: ");
+      assertThat(down.out()).startsWith("CRITICAL: 127.0.0.1:1: member down - ");
       assertThat(down.status()).isEqualTo(1);
     } finally {
       sidecar.signal("TERM");
@@ -103,7 +103,8 @@ class MonitoredIT {
             "it judged, and measured a write",
             () -> asked(address, "--format=nagios", "--local").out().contains("'m1_put'=0"));
 
-        JsonNode told = new ObjectMapper().readTree(asked(address, "--format=json").out());
+        JsonNode told =
+            new ObjectMapper().readTree(asked(address, "--format=json").out()).at("/watch");
         Result nagios = onceHealthy(address, "--format=nagios", "--local");
         Result text = onceHealthy(address);
         cluster.member(0).kill();
@@ -114,7 +115,6 @@ class MonitoredIT {
         assertThat(told.fieldNames())
             .toIterable()
             .containsExactly(
-                "schema",
                 "time",
                 "status",
                 "cluster",
@@ -125,8 +125,10 @@ class MonitoredIT {
                 "availability",
                 "certificates");
         assertThat(told.at("/peers/paths").isArray()).isTrue();
-        assertThat(nagios.out()).startsWith("OK: m1 is the leader in term ").contains("'m1_put'=0");
-        assertThat(text.text()).startsWith("OK at ").contains("m1 is the leader");
+        assertThat(nagios.out())
+            .startsWith("OK: m1 is healthy; m1 leads in term ")
+            .contains("'m1_put'=0");
+        assertThat(text.text()).startsWith("OK m1 is healthy").contains("m1 leads");
       } finally {
         sidecar.signal("TERM");
         sidecar.await();

@@ -42,7 +42,7 @@ class ClusterKindsIT {
     // The members listen only at 127.0.0.1. Nobody listens at the addresses that they advertise.
     try (EtcdCluster cluster =
         new EtcdCluster(data, 3, "--advertise-client-urls=http://127.0.0.2:{port}")) {
-      Result result = watchUntilHealthy(cluster.url(0), "--for=8s");
+      Result result = watchUntilHealthy(cluster.url(0), "--duration=8s");
 
       JsonNode report = report(result);
       assertThat(report.at("/cluster/leader").asText()).matches("m[123]");
@@ -98,7 +98,7 @@ class ClusterKindsIT {
       for (List<String> options :
           List.of(List.of("--metrics-endpoints=" + http), List.<String>of())) {
         List<String> words = new ArrayList<>(options);
-        words.add("--for=8s");
+        words.add("--duration=8s");
         Result result = watchUntilHealthy(grpc, words.toArray(String[]::new));
         JsonNode member = report(result).at("/members/0");
         assertThat(member.at("/role").asText()).isEqualTo("leader");
@@ -106,7 +106,7 @@ class ClusterKindsIT {
         assertThat(member.at("/troubles")).isEmpty();
       }
 
-      Result alone = watch(http, "--no-discover", "--for=6s");
+      Result alone = watch(http, "--no-discover", "--duration=6s");
       assertThat(alone.status()).as(alone.out()).isEqualTo(3);
       assertThat(causes(report(alone))).isEmpty();
       assertThat(report(alone).at("/members/0/troubles/put").asText())
@@ -149,7 +149,7 @@ class ClusterKindsIT {
     try {
       EtcdMember.awaitHealthy(http);
 
-      Result result = watchUntilHealthy(grpc, "--for=6s");
+      Result result = watchUntilHealthy(grpc, "--duration=6s");
 
       JsonNode report = report(result);
       assertThat(report.at("/members/0/timing/heartbeat_ns").asLong()).isEqualTo(500_000_000);
@@ -187,7 +187,7 @@ class ClusterKindsIT {
                 "--command-timeout=25s",
                 "get",
                 "a"));
-        Result result = watch("http://" + address, "--for=12s");
+        Result result = watch("http://" + address, "--duration=12s");
 
         JsonNode report = report(result);
         assertThat(result.status()).as(result.out()).isEqualTo(3);
@@ -209,7 +209,7 @@ class ClusterKindsIT {
     Path other = Files.createDirectory(scratch.resolve("other"));
     try (EtcdCluster one = new EtcdCluster(data, 1);
         EtcdCluster two = new EtcdCluster(other, 1, "--initial-cluster-token=two")) {
-      JsonNode report = report(watch(one.url(0) + "," + two.url(0), "--for=6s"));
+      JsonNode report = report(watch(one.url(0) + "," + two.url(0), "--duration=6s"));
 
       assertThat(report.at("/members")).hasSize(1);
       assertThat(report.at("/unwatched/0/kind").asText()).isEqualTo("other-cluster");
@@ -255,7 +255,7 @@ class ClusterKindsIT {
   }
 
   private static JsonNode report(Result result) throws Exception {
-    return new ObjectMapper().readTree(result.out());
+    return new ObjectMapper().readTree(result.out()).at("/watch");
   }
 
   /** The causes that were found, without the known defects of an old version. */

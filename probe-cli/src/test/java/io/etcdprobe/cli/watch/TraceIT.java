@@ -47,7 +47,10 @@ class TraceIT {
       watch.until("the trace begins", () -> Files.size(trace) > 0);
       assertThat(
               ProbeProcess.inside(
-                      "watch", "--endpoints=" + cluster.endpoints(), "--for=1s", "--trace=" + trace)
+                      "watch",
+                      "--endpoints=" + cluster.endpoints(),
+                      "--duration=1s",
+                      "--trace=" + trace)
                   .err())
           .contains("another etcd-probe is writing it");
       cluster.member(2).kill();
@@ -63,7 +66,7 @@ class TraceIT {
     Path cut = Files.writeString(scratch.resolve("cut"), Files.readString(trace) + "{\"window\":{");
     Result partial = ProbeProcess.inside("watch", "--replay=" + cut);
     assertThat(partial.status()).isEqualTo(3);
-    assertThat(partial.out()).contains("CRITICAL");
+    assertThat(partial.out()).containsIgnoringCase("critical");
     assertThat(partial.errLines()).singleElement().asString().contains("is truncated");
     assertThat(ProbeProcess.inside("watch", "--replay=" + trace, "--why").out())
         .contains(
@@ -101,7 +104,7 @@ class TraceIT {
 
       ProbeProcess.inside(
           "watch",
-          "--for=4s",
+          "--duration=4s",
           "--endpoints=" + cluster.url(0),
           "--user=watcher",
           "--password-file=" + password,

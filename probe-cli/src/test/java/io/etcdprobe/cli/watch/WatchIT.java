@@ -60,9 +60,9 @@ class WatchIT {
     Result result = watch.await();
     assertThat((System.nanoTime() - start) / 1e9).as(result.out()).isLessThan(17);
 
-    JsonNode report = new ObjectMapper().readTree(result.out());
+    JsonNode report = new ObjectMapper().readTree(result.out()).at("/watch");
     assertThat(result.out().lines()).hasSize(1);
-    assertThat(report.at("/schema").asText()).isEqualTo("etcd-probe/watch/v1");
+    assertThat(result.out()).startsWith("{\"schema\":\"etcd-probe/check/v1\"");
     assertThat(report.at("/cluster/size").asInt()).isEqualTo(3);
     assertThat(report.at("/cluster/quorum").asInt()).isEqualTo(2);
     assertThat(report.at("/cluster/leader").asText()).matches("m[123]");
@@ -144,7 +144,7 @@ class WatchIT {
               cluster.url(0) + "," + nobody + ",http://no-such-host.invalid:2379");
 
       assertThat(result.text())
-          .contains(" is the leader", "unreachable")
+          .contains("m1 leads")
           .contains("127.0.0.1:1")
           .contains("no-such-host.invalid");
       assertThat(result.err()).isEmpty();
@@ -159,8 +159,7 @@ class WatchIT {
     try (EtcdCluster _ = new EtcdCluster(data, 1, "--listen-metrics-urls=" + metrics)) {
       Result result = ProbeProcess.inside("check", "--duration=8s", "--endpoints", metrics);
 
-      assertThat(result.text())
-          .contains("UNKNOWN", "1 of 1 member answers", "serves HTTP but not gRPC");
+      assertThat(result.text()).contains("UNKNOWN", "serves HTTP but not gRPC");
       assertThat(result.status()).isEqualTo(3);
       assertThat(result.err()).isEmpty();
     }
@@ -176,7 +175,7 @@ class WatchIT {
 
       Result result = ProbeProcess.inside(readOnly.toArray(String[]::new));
 
-      JsonNode member = new ObjectMapper().readTree(result.out()).at("/members/0");
+      JsonNode member = new ObjectMapper().readTree(result.out()).at("/watch/members/0");
       assertThat(member.at("/latency/put").isNull() || member.at("/latency/put").isMissingNode())
           .isTrue();
       assertThat(member.at("/latency/linearizable-read").asLong()).isPositive();
@@ -186,7 +185,11 @@ class WatchIT {
       writing.add(cluster.url(0));
       Result written = ProbeProcess.onceHealthy(writing.toArray(String[]::new));
 
-      assertThat(new ObjectMapper().readTree(written.out()).at("/members/0/latency/put").asLong())
+      assertThat(
+              new ObjectMapper()
+                  .readTree(written.out())
+                  .at("/watch/members/0/latency/put")
+                  .asLong())
           .isPositive();
       assertThat(keys(cluster)).as("test writes store nothing").isEqualTo("0");
     }
@@ -242,7 +245,7 @@ class WatchIT {
         Result result = started.await();
 
         assertThat(result.err()).isEmpty();
-        JsonNode members = new ObjectMapper().readTree(result.out()).at("/members");
+        JsonNode members = new ObjectMapper().readTree(result.out()).at("/watch/members");
         assertThat(members).hasSize(3).allMatch(member -> member.at("/reachable").asBoolean());
         assertThat(result.status()).isLessThan(3);
       }
@@ -267,7 +270,7 @@ class WatchIT {
               "check", "--duration=8s", "--format=json", "--endpoints=" + cluster.url(0));
 
       assertThat(result.err()).isEmpty();
-      JsonNode first = new ObjectMapper().readTree(result.out()).at("/members");
+      JsonNode first = new ObjectMapper().readTree(result.out()).at("/watch/members");
       assertThat(first).anyMatch(member -> member.at("/reachable").asBoolean());
     }
   }

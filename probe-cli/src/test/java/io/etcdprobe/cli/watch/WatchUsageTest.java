@@ -32,7 +32,7 @@ class WatchUsageTest {
         "--endpoints=http://a:1/path|is not like https://10.0.0.1:2379",
         "--endpoints=a:1 --interval=1ms|--interval: less than 100ms",
         "--endpoints=a:1 --timeout=0s|--timeout: 0 waits for no answer",
-        "--replay=/no/such|--for does not apply to a replay",
+        "--replay=/no/such|--duration does not apply to a replay",
         "--real-time|--real-time is the speed of a replay",
         "--why --format=json|--why prints text",
         "--endpoints=a:1 --trace=/no/such/trace|--trace: cannot write /no/such/trace: no such file",
@@ -46,7 +46,7 @@ class WatchUsageTest {
         "--endpoints=::1:2379|an IPv6 address is written in brackets, like http://[::1]:2379"
       })
   void shouldRefuseInOneLine(String options, String reason) {
-    List<String> words = new ArrayList<>(List.of("check", "--duration=1s"));
+    List<String> words = new ArrayList<>(List.of("watch", "--duration=1s"));
     words.addAll(List.of(options.split(" ", -1)));
 
     Result result = ProbeProcess.inside(words.toArray(String[]::new));
