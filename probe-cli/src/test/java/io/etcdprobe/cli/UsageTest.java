@@ -51,9 +51,9 @@ public class UsageTest {
         "--count -3|--count: -3 measures nothing",
         "--count many|Invalid value for option '--count'",
         "--warmup -1s|'-1s' is negative",
-        "--election-timeout 499ms|under five heartbeats of 100ms, which etcd refuses; give at least"
+        "--election-timeout 499ms|under five heartbeats of 100ms, which etcd rejects. Use at least"
             + " 500ms",
-        "--election-timeout 51s|election timeout 51000ms is over 50s, which etcd refuses",
+        "--election-timeout 51s|election timeout 51000ms is over 50s, which etcd rejects",
         "--heartbeat-interval 0s|heartbeat interval 0ms must be whole milliseconds",
         "--max-fsync-p99 10|'10' has no unit",
         "--max-fsync-p99 50ms,10ms|the hard limit of '50ms,10ms' is stricter than the soft one;"

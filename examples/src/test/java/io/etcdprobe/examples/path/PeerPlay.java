@@ -98,11 +98,11 @@ final class PeerPlay {
         of("healthy"),
         of("large packets to one follower vanish")
             .rule("ip saddr LEADER ip daddr ONE " + LARGE)
-            .expect(Role.ONE, 10, "large packets from LEADER to ONE vanish", "network-mtu")
+            .expect(Role.ONE, 10, "packets from LEADER to ONE are lost", "network-mtu")
             .may(Role.CLUSTER, ELECTIONS),
         of("large packets to both followers vanish")
             .rule("ip saddr LEADER " + LARGE)
-            .expect(Role.LEADER, 10, "to ONE and TWO vanish", "network-mtu")
+            .expect(Role.LEADER, 10, "to ONE and TWO are lost", "network-mtu")
             .may(Role.CLUSTER, ELECTIONS)
             .may(Role.LEADER, "raft-stuck", "overload"),
         of("one follower is cut off from the leader")
@@ -117,7 +117,7 @@ final class PeerPlay {
             .lasts(40),
         of("new connections to one follower get no answer")
             .rule(BETWEEN + "tcp flags & (syn | ack) == syn drop")
-            .expect(Role.ONE, 40, "new connections to ONE get no answer", "network-loss")
+            .expect(Role.ONE, 40, "to ONE time out while open ones work", "network-loss")
             .may(Role.ONE, "not-reachable")
             .lasts(45),
         of("the disk of one follower is slow")
@@ -128,7 +128,7 @@ final class PeerPlay {
         of("a snapshot goes to one follower over a slow link")
             .replaces()
             .router("tc qdisc add dev toONE root tbf rate 100mbit burst 64k latency 400ms")
-            .expect(Role.LEADER, 60, "it sends a snapshot to", "maintenance")
+            .expect(Role.LEADER, 60, "it is sending a snapshot to", "maintenance")
             .may(
                 Role.ONE,
                 "network-slow",

@@ -33,7 +33,8 @@ class StatedCauseDocsTest {
   void shouldHaveTheAdviceForEachCauseInTheRunbook() throws IOException {
     StringBuilder table = new StringBuilder("| cause | what to do |\n|---|---|\n");
     for (Cause cause : Cause.values()) {
-      table.append("| `" + cause.key() + "` | " + cause.advice("the member") + " |\n");
+      table.append(
+          "| `" + cause.key() + "` | " + cause.advice("the member").replace("|", "\\|") + " |\n");
     }
 
     Generated.assertPart(

@@ -204,7 +204,7 @@ class HttpListenerTlsIT {
     "tls.crt, garbage, is not PEM",
     "tls.key, garbage, is not PEM",
     "tls.crt, '', is not PEM",
-    "tls.key, another, does not fit the certificate",
+    "tls.key, another, does not match the certificate",
     "tls.crt, missing, does not exist"
   })
   void shouldKeepTheCertificateWhenAFileBreaksAndSaySo(String file, String kind, String message)
@@ -248,7 +248,7 @@ class HttpListenerTlsIT {
   @CsvSource({
     "cert_file: tls.key, holds no certificate",
     "cert_file: nowhere.crt, does not exist",
-    "key_file: tls.crt, holds no private key"
+    "key_file: tls.crt, contains no private key"
   })
   void shouldNotBeginWithFilesThatCannotBeUsed(String line, String message) throws Exception {
     use(server);

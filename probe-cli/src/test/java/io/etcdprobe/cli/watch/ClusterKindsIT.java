@@ -61,7 +61,7 @@ class ClusterKindsIT {
       ProbeProcess watch =
           ProbeProcess.start(
               scratch, List.of(), "watch", "--format=json", "--endpoints=" + cluster.url(0));
-      watch.until("the warning", () -> watch.printed().contains("no member is left to spare"));
+      watch.until("the warning", () -> watch.printed().contains("none to spare"));
       watch.signal("TERM");
       Result result = watch.await();
 
@@ -74,7 +74,7 @@ class ClusterKindsIT {
       JsonNode finding = finding(report, "not-started");
       assertThat(finding.at("/member").asText()).isEqualTo("127.0.0.1:1");
       assertThat(finding.at("/text").asText())
-          .contains("3 of 4 members are available, 3 are needed: no member is left to spare");
+          .contains("3 of 4 members are available (quorum is 3), with none to spare");
     }
   }
 

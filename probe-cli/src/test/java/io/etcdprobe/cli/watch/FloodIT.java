@@ -43,10 +43,8 @@ class FloodIT {
 
       String first = line(watch, " began m1 quota warning: ");
       String alarm = line(watch, " alarm critical: ");
-      assertThat(first)
-          .contains("it reaches its quota in ")
-          .contains("; most written: " + KEY + ": ");
-      assertThat(alarm).contains("NOSPACE").contains("; most written: " + KEY + ": ");
+      assertThat(first).contains("will be full in ").contains(". Most written: " + KEY + ": ");
+      assertThat(alarm).contains("NOSPACE").contains(". Most written: " + KEY + ": ");
       assertThat(Duration.between(time(first), time(alarm))).isGreaterThan(Duration.ofSeconds(15));
     }
   }

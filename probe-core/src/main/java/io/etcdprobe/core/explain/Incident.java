@@ -153,15 +153,10 @@ public record Incident(
     /** What to do about it, in sentences. */
     @JsonProperty(access = READ_ONLY)
     public String advice() {
-      String first = sentence(cause);
-      return alternative == null || sentence(alternative).equals(first)
+      String first = cause.advice(member);
+      return alternative == null || alternative.advice(member).equals(first)
           ? first
-          : first + " " + sentence(alternative);
-    }
-
-    private String sentence(Cause why) {
-      String advice = why.advice(member);
-      return Character.toUpperCase(advice.charAt(0)) + advice.substring(1) + ".";
+          : first + (first.endsWith(".") ? " " : ". ") + alternative.advice(member);
     }
 
     /** Whether a suspect stands for the same explanation. */

@@ -13,258 +13,274 @@ public enum Cause implements Keyed {
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
-      "check who else writes to the disk of % or to its storage, and whether it is throttled or out"
-          + " of burst credits; then measure it at a quiet hour with etcd-probe disk --no-burst"),
+      "Find what else uses the disk on %: `sudo etcd-probe watch`. If nothing does, check for"
+          + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
+          + " etcd-probe disk --no-burst`"),
   /** Single fdatasyncs stand still for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
-      "check who else writes to the disk of % or to its storage, and whether it is throttled or out"
-          + " of burst credits; then measure it at a quiet hour with etcd-probe disk --no-burst"),
+      "Find what else uses the disk on %: `sudo etcd-probe watch`. If nothing does, check for"
+          + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
+          + " etcd-probe disk --no-burst`"),
   /** The volume is full. */
-  DISK_FULL("disk full", "make room on the volume of %, and let an alert watch it"),
+  DISK_FULL(
+      "disk full",
+      "Free space on the data volume of %, but delete nothing in etcd's directory. To see the"
+          + " volumes: `df -h`"),
   /** The database nears or has reached its quota. */
   QUOTA(
-      "database quota",
-      "compact and defragment, or raise --quota-backend-bytes, then disarm the alarm"),
-  /** The process gets no processor or is paused. */
+      "database running out of space",
+      "Compact and defragment the database, or raise --quota-backend-bytes, then disarm the alarm."
+          + " To get the commands, run on %: `sudo etcd-probe check`"),
+  /** The process gets no CPU time or is paused. */
   CPU_STARVED(
       "CPU starved",
       Felt.THROUGH_ALL,
-      "look at steal, limits of control groups (CPU quota, memory) and pauses of the host of"
-          + " % at that time, and whether its disk or the target of etcd's log hung"),
+      "Check for CPU steal, cgroup limits and memory pressure on %: `sudo etcd-probe watch`. A"
+          + " hanging disk or a blocked log output can look the same."),
   /** Messages to and from its peers take long. */
   NETWORK_SLOW(
       "network slow",
       Felt.THROUGH_ALL,
-      "probe the paths between % and the others with etcd-probe preflight"),
+      "Measure the round trip to each peer on %: `sudo etcd-probe watch`. Look for traffic that"
+          + " fills the link, such as a backup."),
   /** Some messages to and from its peers take long or get lost. */
   NETWORK_LOSS(
-      "network loses packets",
+      "packet loss",
       Felt.THROUGH_ALL,
-      "probe the paths between % and the others with etcd-probe preflight"),
+      "Look for dropped packets and errors on %: `ip -s link`. Then see which link retransmits:"
+          + " `sudo etcd-probe watch`"),
   /**
    * Requests that need its peers take long. The disks are not seen, so it is not known whether a
    * disk or the network is why.
    */
   SLOW_REQUESTS(
-      "requests slow, disks not seen",
+      "slow requests (disk or network)",
       Felt.THROUGH_ALL,
-      "give --metrics-endpoints, or run etcd-probe sidecar beside each member, so that the disks"
-          + " are seen; probe the paths between % and the others with etcd-probe preflight"),
+      "To tell the disk from the network, pass --metrics-endpoints, or run on %: `sudo etcd-probe"
+          + " check`"),
   /** Large packets to or from its peers get lost, and small ones do not. */
   NETWORK_MTU(
       "network drops large packets",
       Felt.THROUGH_ALL,
-      "probe the paths between % and the others with etcd-probe preflight"),
+      "Compare the MTU on % with that of its peers and the network between them: `ip link`"),
   /** It and its peers do not reach each other. */
   NETWORK_PARTITION(
       "cut off from its peers",
-      "probe the paths between % and the others with etcd-probe preflight"),
+      "Check the firewalls and routes between % and its peers. To see which links are down, run"
+          + " there: `sudo etcd-probe watch`"),
   /** Two followers do not reach each other, although both reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
-      "check the firewalls and routes between the followers' peer URLs, and do not stop the leader"
-          + " until then"),
+      "Check the firewalls and routes between the followers' peer URLs: `etcdctl member list`. Do"
+          + " not stop the leader until the link is back."),
   /** It does not run or answers nobody. */
   MEMBER_DOWN(
       "member down",
-      "look whether etcd runs on %, and if not, why it ended: the space on its volume, the journal"
-          + " of its host or container, the kernel's out-of-memory killer"),
+      "Check whether etcd runs on %: `pgrep -a etcd`. If not, look in its log for the reason, such"
+          + " as a full disk or an OOM kill."),
   /** The probe cannot reach it, while the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
-      "give endpoints that reach % from here, or run etcd-probe sidecar beside it"),
+      "Pass --endpoints that reach % from here, or run on its node: `sudo etcd-probe check`"),
   /**
    * It was added to the cluster and has never been started: it counts as a voter but casts no vote.
    */
   NOT_STARTED(
       "never started",
-      "start etcd on %, or take it out with etcdctl member remove: until then it counts for"
-          + " the quorum"),
+      "Start etcd on % or remove the member, because it counts toward the quorum. To see its ID:"
+          + " `etcdctl member list`"),
   /**
    * It counts as a voter but does not serve yet: it starts, or gets its data from another member.
    */
   NOT_SERVING(
-      "does not serve yet",
-      "wait until % serves before you restart, drain or replace another member"),
+      "not serving yet",
+      "Wait until % serves requests before you restart, drain or replace another member."),
   /** The cluster has no leader. */
   NO_LEADER(
-      "no leader", "bring back the members that are down, and the network between the members"),
+      "no leader",
+      "Start the members that are down, and check the network between the members. Run on each"
+          + " node: `sudo etcd-probe check`"),
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
-      "check the disk on each member's host, and any shared storage: iostat -x 1 5; dmesg | tail"),
+      "Check the disk on each member's node, and any shared storage: `iostat -x 1 5; sudo dmesg |"
+          + " tail`"),
   /** Leaders change again and again. */
   LEADER_FLAPPING(
-      "leader changes",
-      "see the members' findings; if there are none, check the network between them"),
+      "frequent leader elections",
+      "Fix the members' findings first. If there are none, check the disk and the network on each"
+          + " node: `sudo etcd-probe watch`"),
   /** Its raft loop stands still. */
   RAFT_STUCK(
-      "raft loop stuck",
+      "Raft loop stuck",
       Felt.THROUGH_ALL,
-      "check the volume of %, and move the leadership away (etcdctl move-leader)"),
+      "Check the disk on %: `iostat -x 1 5; sudo dmesg | tail`"),
   /** It is far behind the leader. */
   FOLLOWER_LAGGING(
-      "follower lags",
-      "check the disk and the network of %; beyond 5000 entries it may need a snapshot of"
-          + " the whole database"),
+      "lagging behind the leader", "Check the disk and the network on %: `sudo etcd-probe watch`"),
   /** More is asked of it than it can do. */
-  OVERLOAD("overload", "check for clients that write or list too much, and for large values"),
+  OVERLOAD(
+      "overloaded",
+      "Find the clients that write or list too much. Run on %: `sudo etcd-probe top`"),
   /** It uses much CPU time itself, and even reads that need no other member are slow. */
   CLIENT_LOAD(
       "busy with client requests",
       Felt.THROUGH_ALL,
-      "see which requests % serves with etcd-probe top, and reduce them; or give etcd more CPU (a"
-          + " higher limit, or fewer other processes)"),
+      "See which requests keep % busy: `sudo etcd-probe top`. Reduce them, or give etcd more CPU."),
   /** Some of its watchers stay behind, so their clients work with old data. */
   SLOW_WATCHERS(
       "watchers fall behind",
-      "list the clients with ss -tn on %, and restart the one that hangs or is short of CPU"),
+      "Restart the client that hangs or is short of CPU. To list the clients, run on %: `ss -tn`"),
   /** So many committed entries wait to be applied that it refuses writes, or soon will. */
   APPLY_BACKLOG(
-      "entries wait to be applied",
-      "check the database disk and the CPU of %, and find what writes with etcd-probe top"),
+      "apply backlog",
+      "Check the database disk and the CPU on %, and find what writes: `sudo etcd-probe top`"),
   /** It is near or at its limit of open files and connections. */
   OPEN_FILES(
       "too many open files",
-      "find who holds the connections with ss -tnp on %, or raise LimitNOFILE and restart etcd"),
+      "Find the client that holds the connections on %: `sudo ss -tnp`. If all are needed, raise"
+          + " etcd's open file limit and restart it."),
   /** It rewrites its database and answers no reads meanwhile. */
   DEFRAGMENTATION(
       "defragmentation",
       Felt.THROUGH_ALL,
-      "defragment one member at a time, the leader last, and only where much is empty"),
+      "Defragment one member at a time, the leader last, and only when much of the file is"
+          + " unused."),
   /** It does work that takes time: it sends or receives a snapshot, or compacts. */
   MAINTENANCE(
-      "maintenance",
-      "save snapshots of % on another disk or another machine, or write them more slowly"),
+      "snapshot, restore or compaction",
+      "Save the snapshots of % to another disk or another machine, or limit their write rate."),
   /** Several members stall at the same moments: they share a host, storage or power. */
   SHARED_STALL(
       "members stall together",
-      "give the members hosts and storage of their own; if they have, find the common cause:"
-          + " a scheduled backup, or a compaction"),
+      "Give each member its own host and storage. If they already have that, look for a backup or"
+          + " another job that runs on all of them at once."),
   /** It confirms writes that are not on its disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
-      "start % without --unsafe-no-fsync (environment: ETCD_UNSAFE_NO_FSYNC; configuration"
-          + " file: unsafe-no-fsync)"),
+      "Restart % without --unsafe-no-fsync (also ETCD_UNSAFE_NO_FSYNC, or unsafe-no-fsync in its"
+          + " configuration file)."),
   /** Much of the database file is empty. */
-  FRAGMENTATION("fragmentation", "defragment % at a quiet time, the leader last"),
+  FRAGMENTATION(
+      "database fragmented",
+      "Defragment % at a quiet time, because it serves no requests meanwhile: `etcdctl defrag`"),
   /** Old revisions pile up because the history has never been compacted. */
   NOT_COMPACTED(
-      "never compacted",
-      "start etcd with --auto-compaction-retention=1h, or run etcdctl compact REVISION regularly"),
+      "history never compacted",
+      "Restart the members one at a time with --auto-compaction-retention=1h."),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",
-      "compare the members with etcdctl endpoint hashkv --cluster, save a snapshot of each, then"
-          + " replace the member that differs"),
+      "Compare the members: `etcdctl endpoint hashkv --cluster`. Save a snapshot of each, then"
+          + " replace the one that differs."),
   /** A certificate has expired, or its renewal is overdue. */
   CERTIFICATE_EXPIRY(
-      "certificate expiry",
-      "renew the certificate; on a kubeadm node, sudo kubeadm certs check-expiration lists them"),
+      "certificate needs renewal",
+      "Renew the certificate. To list them on a kubeadm node: `sudo kubeadm certs"
+          + " check-expiration`"),
   /** Members run with different quotas, timings or versions. */
   SETTINGS_DIFFER(
       "settings differ between members",
-      "give all members the same version and flags, and restart one at a time when etcd-probe"
-          + " can-stop allows it"),
+      "Give all members the same version and flags, and restart one at a time. Before each restart,"
+          + " run on its node: `sudo etcd-probe can-stop`"),
   /** The revision went back, so clients' watches and caches no longer match the data. */
   REVISION_WENT_BACK(
       "revision went back",
-      "restart the clients that watch keys, or restore again with etcdutl snapshot restore"
-          + " --bump-revision 1000000000 --mark-compacted"),
+      "Restart the clients that watch keys, or restore the snapshot again with --bump-revision"
+          + " 1000000000 --mark-compacted."),
 
   /** An alarm is raised. */
   ALARM(
-      "alarm",
-      "compact, defragment each member, then etcdctl alarm disarm; after CORRUPT, replace"
-          + " the member whose etcdctl endpoint hashkv differs"),
+      "alarm blocks writes",
+      "See which alarm is raised: `etcdctl alarm list`. For NOSPACE, compact, defragment and disarm"
+          + " it. For CORRUPT, replace the member whose data differs."),
   /** Its version has a known defect that matters here. */
   VERSION_DEFECT(
-      "version with a known defect", "update etcd to the latest patch of its minor version"),
+      "etcd version has a known bug",
+      "Update etcd to the latest patch release of its minor version."),
   /** Its clock is wrong. */
   // The last cause that a watch reports. Add new ones above; those below are only for explain.
   CLOCK(
-      "clock",
-      "let chrony or another time service set the clocks of all members; leases and"
-          + " certificates depend on them"),
+      "clock is wrong",
+      "Synchronize the clocks of all members with NTP. To check it on %: `timedatectl`"),
   /** Something outside asked its process to end, with a signal. */
   STOPPED(
-      "stopped from outside",
-      "look who sent the signal to %: systemd, the kubelet (a liveness probe that failed),"
-          + " or a person. The kernel's out-of-memory killer does not ask a process to end"),
-  /** The kernel killed its process, as the host or the control group had no memory left. */
+      "stopped by a signal",
+      "Find out who stopped etcd on %: systemd, the kubelet after a failed liveness probe, or a"
+          + " person. It was not the OOM killer, which gives no warning."),
+  /** The kernel killed its process, as the host or the cgroup had no memory left. */
   OUT_OF_MEMORY(
-      "killed for lack of memory",
-      "give etcd on % more memory, or take away what else uses it; look for large requests,"
-          + " and for a limit of its container"),
+      "out of memory",
+      "Give etcd on % more memory, and look for large requests. To see what the kernel killed:"
+          + " `sudo dmesg | grep -i oom`"),
   /** Its data directory is damaged, or a part of it is missing. */
   DATA_DAMAGED(
       "data damaged",
-      "do not start % on these data. If the others have a quorum, remove it, empty its data"
-          + " directory, and add it again; if not, restore a snapshot"),
+      "Do not start % on this data. If the others have a quorum, remove the member, empty its data"
+          + " directory and add it again. Otherwise, restore a snapshot."),
   /** The kernel reports errors of its disk, or has made the volume read-only. */
-  DISK_ERROR("disk errors", "look at the kernel's log of % for its disk, and replace the disk"),
+  DISK_ERROR("disk errors", "Replace the disk of %. To see the errors: `sudo dmesg --level err`"),
   /** It was removed from the cluster, and runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
-      "if % is to come back, empty its data directory and add it with etcdctl member add. If"
-          + " not, do not start it any more"),
+      "To bring % back, empty its data directory and add it as a new member. Otherwise, stop"
+          + " starting it."),
   /** Its data belong to another cluster than those of its peers. */
   OTHER_CLUSTER(
       "members belong to different clusters",
-      "find out which cluster is the right one. Empty the data directory of the member that"
-          + " belongs to another, and add it with etcdctl member add and"
-          + " --initial-cluster-state=existing"),
+      "Find out which cluster is the right one. Then empty the other member's data directory, add"
+          + " it as a new member, and start it with --initial-cluster-state=existing."),
   /** A certificate between it and its peers is refused. */
   CERTIFICATE(
-      "certificate refused",
-      "look at the certificates with openssl x509 -text: their names and addresses, their"
-          + " dates, and who signed them. Compare the clocks, too"),
+      "certificate rejected",
+      "Check the names, addresses, dates and issuer of each certificate: `openssl x509 -noout -text"
+          + " -in FILE`. Compare the clocks too."),
   /** It cannot start as it is set up on this host. */
   CONFIGURATION(
-      "cannot start as it is set up",
-      "correct what the line names: a setting, an address, a port in use, or the rights on"
-          + " the data directory of %"),
+      "invalid configuration",
+      "Fix what the log line of % names: a setting, an address, a port in use, or the permissions"
+          + " of the data directory."),
   /** It refuses data that a newer etcd wrote, or that an older one left behind. */
   DATA_VERSION(
-      "data of another version of etcd",
-      "start the version that wrote the data of %, and upgrade by one minor version at a time. etcd"
-          + " 3.6 refuses content of the v2 API: etcdutl check v2store shows whether there is any"),
+      "data from another etcd version",
+      "Start the version that wrote the data of %, and upgrade one minor version at a time. Before"
+          + " 3.6, check for v2 data: `etcdutl check v2store --data-dir DIR`"),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
       "TLS on one side only",
-      "use https:// in all URLs of members and clients, or http:// in all. etcdctl member list has"
-          + " the URLs that the cluster knows of %"),
+      "Use https:// in all member and client URLs, or http:// in all. To see the URLs of %:"
+          + " `etcdctl member list`"),
   /** Its process ended by an error that names no cause outside etcd. */
   CRASHED(
-      "ended by an error of its own",
-      "start etcd on % again. If it ends again, look for the words of the error in etcd's issues"
-          + " and changelog, and update to the latest patch of its minor version"),
+      "etcd crashed",
+      "Start etcd on % again. If it crashes again, search etcd's issues for the error, and update"
+          + " to the latest patch release."),
   /** A name in its settings has no address, so it waits or ends at its start. */
   NAME_LOOKUP(
-      "name not resolved",
-      "look the name up on the host of % (getent hosts NAME). In Kubernetes, look at CoreDNS and"
-          + " at the headless service, which needs publishNotReadyAddresses"),
+      "hostname not resolved",
+      "Look up the name on %: `getent hosts NAME`. In Kubernetes, check CoreDNS and the headless"
+          + " service, which needs publishNotReadyAddresses."),
   /** It waits for its database file at its start. */
   DATABASE_LOCKED(
       "database file locked or slow to open",
-      "look whether another etcd on the host of % has the file open (fuser), how large the file"
-          + " is, and whether a probe ends etcd before it has read it"),
+      "Check whether a second etcd runs on %: `pgrep -a etcd`. If not, check whether a liveness"
+          + " probe kills etcd before it has read a large file."),
   /** A member cannot be added, promoted or removed now. */
   CHANGE_REFUSED(
-      "change of the members refused",
-      "look at etcdctl member list: start or remove members that were added and never started,"
-          + " and promote one learner before you add the next"),
+      "membership change rejected",
+      "Start or remove the members that never started, and promote one learner before you add the"
+          + " next. To see them: `etcdctl member list`"),
   /** It alone received nothing from the leader, and its higher term made that leader step down. */
   HIGHER_TERM(
       "made a healthy leader step down",
-      "look at the network and the load of % at that time. Set --pre-vote=true, which is the"
-          + " default since etcd 3.5: then a member asks before it stands for election"),
+      "Check the network and the load of % at that time. Set --pre-vote=true (the default since"
+          + " etcd 3.5), so that one member cannot force an election."),
   /** The leader's snapshot does not reach it, and it needs one to go on. */
   SNAPSHOT_FAILED(
-      "snapshot does not arrive",
-      "look at the path to % and at the room on its disk: it takes the whole database at once");
+      "snapshot transfer fails",
+      "Check the link to % and its free disk space, because it has to receive the whole database.");
 
   /** Where the trouble is felt if the leader has it. */
   private enum Felt {
@@ -315,18 +331,19 @@ public enum Cause implements Keyed {
     return Arrays.stream(values()).filter(cause -> cause.key().equals(key)).findFirst();
   }
 
-  /** The name for people. */
+  /** Returns a short phrase that reads well after a member's name, and alone for the cluster. */
   public String text() {
     return text;
   }
 
   /**
-   * What to do about it, for whoever knows no more than the cause. It begins with a small letter
-   * and has no full stop at its end.
+   * Returns what to do when only the cause is known: full sentences, with each command in backticks
+   * after a colon.
    *
-   * @param member its name
+   * @param member the member's name, or {@link Finding#CLUSTER}
    */
   public String advice(String member) {
-    return advice.replace("%", member);
+    return advice.replace(
+        "%", member.equals(Finding.CLUSTER) ? "each member" : member.replace('`', '?'));
   }
 }

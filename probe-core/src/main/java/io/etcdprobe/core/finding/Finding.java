@@ -15,12 +15,12 @@ import java.util.List;
  * @param cause why
  * @param severity how bad
  * @param since when it began, UTC
- * @param text one sentence with the figures that matter
+ * @param text a short phrase with the deciding number first
  * @param impact what clients feel now, or will feel if it lasts
- * @param evidence those figures by their names, which have the units
- * @param advice what to do next
- * @param contributors the processes or groups that used the disk, the processors or the memory more
- *     than before, the largest increase first; empty if nobody did or if it is unknown
+ * @param evidence the numbers behind it, by names that include their units
+ * @param advice what to do next, in sentences; commands are in backticks
+ * @param contributors the processes or groups that used the disk, the CPU or the memory more than
+ *     before, the largest increase first; empty if nobody did or if it is unknown
  */
 public record Finding(
     String member,

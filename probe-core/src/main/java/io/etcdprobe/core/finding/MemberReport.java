@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param dbBytes size of its database
  * @param quotaBytes the limit of that size
  * @param latency the latest latency of each source, nanoseconds: put, linearizable-read,
- *     serializable-read, status, fsync-p99 (of a hundred fdatasyncs or more); absent if unknown
+ *     serializable-read, status, fsync-p99 (of at least 100 fsyncs, or of the slow period that a
+ *     finding reports); absent if unknown
  * @param troubles sources that gave nothing, each with the reason; with fsync-p99 its disk is not
  *     seen
  * @param note the most remarkable fact about it

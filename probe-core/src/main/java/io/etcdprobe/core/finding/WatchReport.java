@@ -212,7 +212,7 @@ public record WatchReport(
         }
       }
     }
-    return answering() == 0 ? "no member answers" : "no test request has succeeded";
+    return answering() == 0 ? "no member is responding" : "no test request has succeeded";
   }
 
   /** How many of the watched members answer. */

@@ -159,8 +159,8 @@ class StopJudgeTest {
 
     assertThat(judge(three, "m2", "restart"))
         .isEqualTo(
-            "no; the remaining members are too slow to carry the cluster: m3 (an fdatasync took 1.2"
-                + " s)");
+            "no; the remaining members are too slow to carry the cluster: m3 (an fdatasync took"
+                + " 1.2s)");
     assertThat(judge(three, "m3", "restart")).isEqualTo(YES);
     assertThat(judge(change(healthy(5), "m3", "impairment", severe), "m2", "restart"))
         .startsWith("yes");

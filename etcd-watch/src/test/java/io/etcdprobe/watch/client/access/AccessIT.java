@@ -92,13 +92,13 @@ class AccessIT {
 
   @ParameterizedTest
   @CsvSource({
-    "ec.crt, rsa.key, does not fit the certificate",
-    "ec.crt, rsa-pkcs1.key, does not fit the certificate",
-    "rsa.crt, ec.key, does not fit the certificate",
-    "rsa.crt, ec-sec1.key, does not fit the certificate",
+    "ec.crt, rsa.key, does not match the certificate",
+    "ec.crt, rsa-pkcs1.key, does not match the certificate",
+    "rsa.crt, ec.key, does not match the certificate",
+    "rsa.crt, ec-sec1.key, does not match the certificate",
     "ec.crt, ec-encrypted.key, is encrypted",
     "rsa.crt, rsa-encrypted.key, is encrypted",
-    "ec.crt, ec.crt, holds no private key",
+    "ec.crt, ec.crt, contains no private key",
     "ec.key, ec.key, holds no certificate",
     "ec.crt, missing.key, does not exist",
     "missing.crt, ec.key, does not exist"
@@ -110,7 +110,7 @@ class AccessIT {
   @Test
   void shouldTellThatTheKeyIsAnotherPairs() throws Exception {
     pki.issue("other", "DNS:probe");
-    assertFault(withKey("ec.crt", "other.key"), "another key pair");
+    assertFault(withKey("ec.crt", "other.key"), "does not match the certificate");
   }
 
   @Test

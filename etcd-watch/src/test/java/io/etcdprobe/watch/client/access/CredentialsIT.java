@@ -120,7 +120,7 @@ class CredentialsIT {
     Credentials credentials = read();
     Identity before = credentials.identity();
     copy(second.certificate(), "tls.crt");
-    expectNotice(credentials, "tls.key does not fit the certificate");
+    expectNotice(credentials, "tls.key does not match the certificate");
     assertThat(credentials.notices().toString()).contains("what was read before is still used");
     assertThat(credentials.identity()).isSameAs(before);
     copy(second.key(), "tls.key");
@@ -173,7 +173,7 @@ class CredentialsIT {
     copy(second.key(), "tls.key");
     assertThatThrownBy(() -> Credentials.awaited(access, clock::get, () -> dayTime))
         .as("a person has to mend it")
-        .hasMessageContaining("does not fit the certificate");
+        .hasMessageContaining("does not match the certificate");
   }
 
   @Test

@@ -83,7 +83,7 @@ class KeysOnDemandTest {
     clock.run(3 * SECOND);
 
     String named =
-        "; most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100% of all written"
+        ". Most written: configmaps/kube-system/auth: 5 writes/s of 300 kB, 100% of all written"
             + " bytes";
     assertThat(texts(QUOTA, NO_SPACE))
         .containsExactly("it grows" + named, "the alarm NOSPACE is raised" + named);
@@ -107,7 +107,7 @@ class KeysOnDemandTest {
     assertThat(texts(finding(Cause.ALARM, "old", "alarms"))).containsExactly("old");
 
     clock.run(2 * SECOND);
-    assertThat(texts(fresh).getFirst()).startsWith("it grows; most written: ");
+    assertThat(texts(fresh).getFirst()).startsWith("it grows. Most written: ");
   }
 
   @Test
@@ -155,12 +155,12 @@ class KeysOnDemandTest {
   void shouldRememberWhatWasWrittenBeforeTheQuotaWasReached() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(TimeUnit.MINUTES.toNanos(6));
-    assertThat(texts(QUOTA).getFirst()).contains("most written: configmaps/");
+    assertThat(texts(QUOTA).getFirst()).contains("Most written: configmaps/");
     written = "";
     keys.look(Set.of(Cause.ALARM), MEMBER);
     clock.run(3 * SECOND);
 
-    assertThat(texts(NO_SPACE).getFirst()).contains("most written: configmaps/");
+    assertThat(texts(NO_SPACE).getFirst()).contains("Most written: configmaps/");
 
     clock.run(TimeUnit.MINUTES.toNanos(6));
     assertThat(texts(NO_SPACE)).containsExactly("the alarm NOSPACE is raised");
@@ -173,7 +173,7 @@ class KeysOnDemandTest {
     for (int second = 0; second < 200; second++) {
       keys.look(Set.of(Cause.QUOTA), MEMBER);
       clock.run(SECOND);
-      assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("most written"));
+      assertThat(texts(growing, NO_SPACE)).noneMatch(text -> text.contains("Most written"));
     }
     assertThat(asked).as("one more sample after the growth was measured").hasSize(2);
   }
@@ -195,7 +195,7 @@ class KeysOnDemandTest {
 
     assertThat(texts(growing)).as("waits for the new sample").isEmpty();
     clock.run(3 * SECOND);
-    assertThat(texts(growing).getFirst()).contains("most written: configmaps/shop/flood");
+    assertThat(texts(growing).getFirst()).contains("Most written: configmaps/shop/flood");
   }
 
   @Test
@@ -205,7 +205,7 @@ class KeysOnDemandTest {
     clock.run(100 * SECOND);
     Finding later = new Finding("m2", Cause.OVERLOAD, Severity.WARNING, now(), "b", List.of(), "");
 
-    assertThat(texts(first).getFirst()).contains("most written");
+    assertThat(texts(first).getFirst()).contains("Most written");
     assertThat(texts(later)).containsExactly("b");
   }
 
@@ -216,7 +216,6 @@ class KeysOnDemandTest {
     clock.run(SECOND);
 
     assertThat(keys.addTo(List.of(QUOTA), now()).getFirst().advice())
-        .isEqualTo(
-            "advice; to see which keys are written most, let the probe's user read all keys");
+        .isEqualTo("advice. To see the most written keys, let etcd-probe's user read all keys.");
   }
 }

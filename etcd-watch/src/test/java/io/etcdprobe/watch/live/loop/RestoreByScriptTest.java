@@ -105,7 +105,7 @@ class RestoreByScriptTest {
     restore(100);
 
     assertThat(after(90))
-        .startsWith("warning: the revision went back from 5000 to 100")
+        .startsWith("warning: the revision fell from 5000 to 100")
         .doesNotContain("API server");
     revision(5000);
     assertThat(after(20)).isEmpty();
@@ -120,7 +120,7 @@ class RestoreByScriptTest {
     write(110, 10, 105);
     assertThat(after(25)).startsWith("critical: ").contains("that kept running (m1)");
     write(120, 115, 105);
-    assertThat(after(25)).contains("Unless they were restarted since, API servers (m2)");
+    assertThat(after(25)).contains("API servers (m2) may still serve");
     write(130, 115, 125);
     assertThat(after(25)).isEmpty();
   }

@@ -176,7 +176,7 @@ class WatchByScriptTest {
     seconds(30);
     assertThat(found(15)).containsExactly("m3 not-serving");
     assertThat(reports.getLast().findings().getFirst().text())
-        .contains("m1 sends it the whole database", "no member is left to spare");
+        .contains("m1 is sending it the whole database", "none to spare");
 
     member("1").sendsTo = Map.of("4", 0.0);
     member("3").hangs = false;

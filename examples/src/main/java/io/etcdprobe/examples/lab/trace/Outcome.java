@@ -1,5 +1,6 @@
 package io.etcdprobe.examples.lab.trace;
 
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.examples.lab.score.Expectation;
 import io.etcdprobe.examples.lab.score.ImpactVerdict;
 import io.etcdprobe.examples.lab.score.Scoring;
@@ -25,9 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param periods the findings, in order of time. A change of severity starts a new period
  * @param score the comparison with the ground truth
  * @param verdict the comparison with what Kubernetes clients felt; null if there were none
+ * @param examples one finding for each wording that occurred, ignoring the numbers in it
  */
 public record Outcome(
-    String name, List<Period> periods, Scoring.Score score, @Nullable ImpactVerdict verdict) {
+    String name,
+    List<Period> periods,
+    Scoring.Score score,
+    @Nullable ImpactVerdict verdict,
+    List<Finding> examples) {
 
   /**
    * A time in which something was reported.
@@ -36,7 +42,8 @@ public record Outcome(
    */
   public record Period(long fromNanos, long toNanos, String what) {}
 
-  static Outcome of(String name, GroundTruth truth, List<WatchdogLine> reports) {
+  static Outcome of(
+      String name, GroundTruth truth, List<WatchdogLine> reports, List<Finding> examples) {
     List<Period> periods = new ArrayList<>();
     Map<String, Long> open = new HashMap<>();
     long last = 0;
@@ -69,7 +76,8 @@ public record Outcome(
             : ImpactVerdict.of(
                 truth.impact(),
                 truth.expectations(),
-                reports.stream().filter(line -> line.atNanos() <= truth.toNanos()).toList()));
+                reports.stream().filter(line -> line.atNanos() <= truth.toNanos()).toList()),
+        examples);
   }
 
   private static Set<String> reported(WatchdogReport report) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.examples.lab.trace;
 
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.examples.lab.score.WatchdogLine;
 import io.etcdprobe.examples.lab.score.WatchdogReport;
 import io.etcdprobe.watch.trace.Replay;
@@ -8,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,7 @@ public record TraceCase(Path trace) {
 
   private static final Pattern SUFFIX = Pattern.compile("\\.trace(\\.xz|\\.gz)?$");
   private static final String DASHES = "----\n";
+  private static final Pattern NUMBER = Pattern.compile("[0-9.]+");
 
   /** Returns the cases in a directory, by name. */
   public static List<TraceCase> in(Path directory) throws IOException {
@@ -64,12 +68,17 @@ public record TraceCase(Path trace) {
       throw new IOException(textFile() + ": " + malformed.getMessage(), malformed);
     }
     List<WatchdogLine> reports = new ArrayList<>();
+    Map<String, Finding> examples = new TreeMap<>();
     try (Replay replay = new Replay(trace)) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
         reports.add(new WatchdogLine(step.elapsedNanos(), WatchdogReport.of(step.report())));
+        for (Finding found : step.report().findings()) {
+          examples.putIfAbsent(
+              NUMBER.matcher(found.text() + found.impact() + found.advice()).replaceAll(""), found);
+        }
       }
     }
-    return Outcome.of(name(), truth, reports);
+    return Outcome.of(name(), truth, reports, List.copyOf(examples.values()));
   }
 
   private String[] parts() throws IOException {

@@ -47,7 +47,8 @@ class ControlPlanePageTest {
                 Outcome.of(
                     "kubernetes-hang.1",
                     truth,
-                    List.of(new WatchdogLine(19_000_000_000L, report)))));
+                    List.of(new WatchdogLine(19_000_000_000L, report)),
+                    List.of())));
 
     assertThat(page)
         .contains(

@@ -2,25 +2,40 @@ package io.etcdprobe.examples.lab.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.examples.lab.scenario.Scenario;
 import io.etcdprobe.examples.lab.scenario.ScenarioFile;
+import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays every recorded trace. See {@code docs/traces.md}. */
 class CorpusTest {
 
   private static final Path TRACES = Path.of("lab/traces");
   private static final String REWRITE = "if the change is right, run examples/lab/replay --rewrite";
+
+  /** Most texts fit two lines of 60 columns. One with several qualifiers may take a third. */
+  private static final int LONGEST_TEXT = 170;
+
+  private static final Pattern JARGON =
+      Pattern.compile(
+          "\\b2?[HE]\\b|processor|control group|folder|fdatasync|\\banswer|\\bpace\\b|sent again");
 
   private static List<TraceCase> cases;
   private static List<Outcome> outcomes;
@@ -45,6 +60,52 @@ class CorpusTest {
     } else {
       assertThat(outcome.text()).as("%s; %s", trace, REWRITE).isEqualTo(trace.expected());
     }
+  }
+
+  @Test
+  void findingsAreShortAndInPlainEnglish() {
+    assertThat(outcomes.stream().flatMap(outcome -> outcome.examples().stream()))
+        .hasSizeGreaterThan(100)
+        .allSatisfy(found -> {
+          assertThat(found.text())
+              .hasSizeLessThanOrEqualTo(LONGEST_TEXT)
+              .matches("[^A-Z`][^`]*[^.`]|CPU .*")
+              .doesNotContain(";");
+          assertThat(found.advice())
+              .as("sentences, with each command in backticks after a colon")
+              .matches("[A-Z][^`]*(: `[^`]+`[^`]*)*")
+              .matches(".*[.`]");
+          assertThat(found.text() + " " + found.impact() + " " + found.advice())
+              .doesNotContainPattern(JARGON);
+        });
+  }
+
+  /** A slow disk completes few fsyncs, so a p99 over minutes would still look healthy. */
+  @ParameterizedTest
+  @ValueSource(strings = {"slow-leader-disk-1000ms", "leader-stall-1500ms", "disk-hangs-follower"})
+  void aMembersFsyncTimeAgreesWithItsOnlyDiskFinding(String scenario) throws IOException {
+    int checked = 0;
+    try (Replay replay = new Replay(TRACES.resolve(scenario + ".3.5.30.1.trace.xz"))) {
+      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
+        for (MemberReport member : step.report().members()) {
+          List<Finding> disk =
+              step.report().of(member.name()).findings().stream()
+                  .filter(found ->
+                      found.cause() == Cause.DISK_SLOW || found.cause() == Cause.DISK_STALL)
+                  .toList();
+          assertThat(disk).hasSizeLessThan(2);
+          for (Evidence number :
+              disk.isEmpty() ? List.<Evidence>of() : disk.getFirst().evidence()) {
+            if (number.key().matches("(mean_fsync|longest_fsync|hanging)_seconds")) {
+              assertThat(member.latency().get(MemberReport.DISK))
+                  .isGreaterThanOrEqualTo(Math.round(number.value() * 1e9));
+              checked++;
+            }
+          }
+        }
+      }
+    }
+    assertThat(checked).isPositive();
   }
 
   @Test

@@ -148,7 +148,7 @@ class WatchLineTest {
   @Test
   void shouldSayWhenTheClusterIsOutOfSight() {
     assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.blind()))
-        .contains(AT + "unknown: no member answers");
+        .contains(AT + "unknown: no member is responding");
     assertThat(WatchLine.changes(WatchReports.blind(), WatchReports.healthy()))
         .contains(AT + "ok: members answer again");
   }

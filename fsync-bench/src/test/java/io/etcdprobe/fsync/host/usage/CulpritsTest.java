@@ -43,13 +43,11 @@ class CulpritsTest {
       "kubepods.slice/kubepods-pod" + POD.replace('-', '_') + ".slice/cri-containerd-" + CONTAINER;
 
   private static final String ONE_DISK = "31 1 254:0 / / rw - ext4 /dev/vda rw\n";
-  private static final String UNACCOUNTED =
-      "The disk was used more than before; the processes' accounts do not show by whom";
+  private static final String UNACCOUNTED = "Disk use rose, but no process accounts for it";
   private static final String DISCARDED =
-      "The disk discarded 10 GB, more than before: look for fstrim or deleted files";
+      "The disk discarded 10 GB, more than usual (look for fstrim or deleted files)";
   private static final String AS_BEFORE =
-      "The processes here used the disk no more than before: look at the storage below it and its"
-          + " other users";
+      "No process on this node used more disk I/O than before, so check the underlying storage";
 
   @TempDir(factory = MemoryDirectory.class)
   Path root;
@@ -71,14 +69,14 @@ class CulpritsTest {
         play(
             "a nightly backup",
             DISK_SLOW,
-            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97% of all,"
-                + " beginning 6s before",
+            "Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 97% of the total,"
+                + " starting 6s earlier",
             RecordedJob.of("tar", "system.slice/backup.service").writes(31).during(125, 999)),
         play(
             "an image pull: small files, flushed at the end",
             DISK_STALL,
             "Meanwhile containerd (containerd.service) wrote 60.1 MB/s to the same device, 98% of"
-                + " all",
+                + " the total",
             job("containerd").writes(0.1),
             job("containerd").writes(60).during(121, 126).flushedAfter(9)),
         play(
@@ -115,30 +113,31 @@ class CulpritsTest {
         play(
             "a backup beside a log that is written as fast all day",
             DISK_SLOW,
-            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34% of all,"
-                + " beginning 6s before",
+            "Meanwhile backup (backup.service) wrote 31 MB/s to the same device, 34% of the total,"
+                + " starting 6s earlier",
             job("journald").writes(60),
             job("backup").writes(31).during(125, 999)),
         play(
             "two jobs at the same time",
             DISK_SLOW,
-            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63% of all,"
-                + " beginning 3s before (high confidence); import (import.service) wrote 40 MB/s"
-                + " to it, 36% of all, beginning 3s before (medium confidence)",
+            "Meanwhile restore (restore.service) wrote 70 MB/s to the same device, 63% of the"
+                + " total, starting 3s earlier (high confidence); import (import.service) wrote 40"
+                + " MB/s to it, 36% of the total, starting 3s earlier (medium confidence)",
             job("import").writes(40).during(128, 999),
             job("restore").writes(70).during(128, 999)),
         play(
             "a job that takes half of a disk at its limit",
             DISK_SLOW,
-            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49% of all",
+            "Meanwhile newcomer (newcomer.service) wrote 30 MB/s to the same device, 49% of the"
+                + " total",
             job("journald").writes(60).during(1, 126),
             job("journald").writes(30).during(126, 999),
             job("newcomer").writes(30).during(126, 999)),
         play(
             "a job that began with the finding, beside a small one",
             DISK_STALL,
-            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99% of all, from"
-                + " the same moment on",
+            "Meanwhile untar (untar.service) wrote 150 MB/s to the same device, 99% of the total,"
+                + " starting at the same time",
             job("logrotate").writes(0.2).during(129, 999),
             job("untar").writes(150).during(131, 999)),
         play(
@@ -173,8 +172,8 @@ class CulpritsTest {
         play(
             "short jobs on both disks, whose files are never seen",
             DISK_STALL,
-            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97% of all,"
-                + " beginning 3s before (low confidence)",
+            "Meanwhile short (short.service) wrote 30 MB/s to the same device, 97% of the total,"
+                + " starting 3s earlier (low confidence)",
             job("short").writes(30).during(128, 131).closingFiles(),
             job("innocent").writes(30).during(120, 123).in("/backup/x").closingFiles()),
         play(
@@ -192,18 +191,18 @@ class CulpritsTest {
         play(
             "a temporary file that is deleted, before the machine swaps",
             DISK_SLOW,
-            "The disk was used more than before; the processes' accounts do not show by whom",
+            "Disk use rose, but no process accounts for it",
             job("innocent").writes(100).during(105, 109).deletedAt(124),
             RecordedJob.of("", "").writes(20).during(127, 999)),
         play(
             "a log that is written as fast all day",
             DISK_SLOW,
-            AS_BEFORE + " (journald (journald.service) writes 60 MB/s all the time)",
+            AS_BEFORE.replace(", so", " (journald (journald.service) writes 60 MB/s steadily), so"),
             job("journald").writes(60)),
         play(
             "a check of the RAID, beside a neighbour on another disk",
             DISK_SLOW,
-            "The disk was used more than before; the processes' accounts do not show by whom",
+            "Disk use rose, but no process accounts for it",
             job("innocent").writes(90).during(126, 999).in("/backup/x"),
             RecordedJob.of("", "").reads(200).during(126, 999)));
   }
@@ -213,7 +212,7 @@ class CulpritsTest {
         play(
             "a build that takes the processors",
             CPU_STARVED,
-            "Meanwhile cc1plus (session-4.scope) used 1.8 processors",
+            "Meanwhile cc1plus (session-4.scope) used 1.8 CPUs",
             RecordedJob.of("cc1plus", "user.slice/user-0.slice/session-4.scope")
                 .burns(1.8)
                 .during(126, 999),

@@ -296,8 +296,8 @@ class RealCulpritsIT {
     assertThat(found.contributors()).isEmpty();
     assertThat(found.text())
         .isEqualTo(
-            "slow. The processes here used the disk no more than before: look at the storage below"
-                + " it and its other users");
+            "slow. No process on this node used more disk I/O than before, so check the underlying"
+                + " storage");
   }
 
   @Test
@@ -334,7 +334,7 @@ class RealCulpritsIT {
 
     assertThat(found.text())
         .startsWith("slow. The disk discarded ")
-        .doesNotContain("no more than before");
+        .doesNotContain("No process on this node used more");
     assertThat(found.contributors()).isEmpty();
   }
 }

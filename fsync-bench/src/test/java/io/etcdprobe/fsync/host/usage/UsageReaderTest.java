@@ -35,8 +35,7 @@ class UsageReaderTest {
   private static final int STALL = 64;
   private static final long BYTES = 30_000_000;
   private static final String NOT_ALL =
-      "The disk was used more than before; the processes' accounts do not show by whom,"
-          + " as etcd-probe may not read all of them";
+      "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)";
 
   @TempDir Path root;
   private RecordedMachine machine;
@@ -166,8 +165,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100% of"
-                + " all, beginning 4s before (medium confidence)");
+            "Meanwhile nightly (1) x (backup.service) wrote 30 MB/s to the same device, 100% of the"
+                + " total, starting 4s earlier (medium confidence)");
   }
 
   /** systemd and container runtimes move a process to its group after they have started it. */
@@ -202,7 +201,8 @@ class UsageReaderTest {
               machine.writes(20, "/var/backup");
             });
 
-    assertThat(found).startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100% of all");
+    assertThat(found)
+        .startsWith("Meanwhile backup wrote 15 MB/s to the same device, 100% of the total");
   }
 
   @Test
@@ -215,9 +215,7 @@ class UsageReaderTest {
               machine.writes(20, "/backup/x");
             });
 
-    assertThat(found)
-        .isEqualTo(
-            "The disk was used more than before; the processes\' accounts do not show by whom");
+    assertThat(found).isEqualTo("Disk use rose, but no process accounts for it");
   }
 
   @Test
@@ -252,8 +250,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile stress (session-1.scope) used 1.9 processors, 95% of all, beginning 4s"
-                + " before (medium confidence)");
+            "Meanwhile stress (session-1.scope) used 1.9 CPUs, 95% of the total, starting 4s"
+                + " earlier (medium confidence)");
   }
 
   /** Without the right to read /proc/PID/io, as in a pod with the host's control groups. */
@@ -289,7 +287,7 @@ class UsageReaderTest {
     assertThat(found)
         .isEqualTo(
             "Meanwhile container backup of pod jobs/nightly-1 wrote 30 MB/s to the same device,"
-                + " 100% of all, beginning 4s before (medium confidence)");
+                + " 100% of the total, starting 4s earlier (medium confidence)");
   }
 
   /** Version 2 may be mounted beside, for systemd alone. */
@@ -312,8 +310,8 @@ class UsageReaderTest {
 
     assertThat(found)
         .isEqualTo(
-            "Meanwhile backup.service wrote 30 MB/s to the same device, 100% of all, beginning 4s"
-                + " before (medium confidence)");
+            "Meanwhile backup.service wrote 30 MB/s to the same device, 100% of the total, starting"
+                + " 4s earlier (medium confidence)");
   }
 
   /** systemd gives units an account of disks only if one asks for it. */
@@ -342,8 +340,7 @@ class UsageReaderTest {
 
     assertThat(play(Cause.DISK_SLOW, seconds -> {}))
         .isEqualTo(
-            "The disk was used more than before; the processes\' accounts do not show by whom,"
-                + " as etcd-probe may not read all of them");
+            "Disk use rose, but no process accounts for it (etcd-probe cannot read all processes)");
   }
 
   @Test
@@ -356,8 +353,7 @@ class UsageReaderTest {
     RecordedMachine.write(machine.proc.resolve("uptime"), "?");
 
     assertThat(play(Cause.DISK_SLOW, seconds -> {}))
-        .isEqualTo(
-            "The disk was used more than before; the processes\' accounts do not show by whom");
+        .isEqualTo("Disk use rose, but no process accounts for it");
   }
 
   /**
@@ -391,7 +387,7 @@ class UsageReaderTest {
   @Test
   void shouldNameWhoTookTheProcessorsThoughItsWritesAreUnreadable() throws IOException {
     assertThat(play(Cause.CPU_STARVED, this::jobOfAnotherUser))
-        .startsWith("Meanwhile backup used 1.9 processors");
+        .startsWith("Meanwhile backup used 1.9 CPUs");
   }
 
   @Test

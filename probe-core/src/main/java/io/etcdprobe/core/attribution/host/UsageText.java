@@ -18,7 +18,7 @@ public final class UsageText {
   private static final String MEANWHILE = "Meanwhile ";
   private static final String DISCARDED = "The disk discarded ";
   private static final String DISCARDED_END =
-      ", more than before: look for fstrim or deleted files";
+      ", more than usual (look for fstrim or deleted files)";
 
   private static final String SKIPPED =
       "Some processes or cgroups were not examined because the node has too many processes, open"
@@ -27,11 +27,10 @@ public final class UsageText {
   /** How the sentences begin that name nobody. */
   private static final List<String> NOBODY =
       List.of(
-          "The processes here used the ",
-          "No process here took ",
-          "The disk was used more than before",
-          "The processors were used more than before",
-          "Who used the ");
+          "No process on this node used more ",
+          "Disk use rose",
+          "CPU use rose",
+          "etcd-probe needs root to see ");
 
   /** Beyond this, the time of day is easier to read. */
   private static final Duration LONG = Duration.ofHours(1);
@@ -109,17 +108,13 @@ public final class UsageText {
 
   /** The sentence if nobody used more than before. */
   static String asBefore(Resource resource, List<Contributor> steady) {
-    String all =
-        switch (resource) {
-          case DISK ->
-              "The processes here used the disk no more than before: look at the storage below it"
-                  + " and its other users";
-          case PROCESSOR -> "The processes here used the processors no more than before";
-          case MEMORY -> "No process here took more memory than before";
-        };
-    return steady.isEmpty()
-        ? all
-        : all + " (" + name(steady.getFirst()) + " " + does(steady.getFirst()) + " all the time)";
+    String all = "No process on this node used more " + name(resource) + " than before";
+    String storage = resource == Resource.DISK ? ", so check the underlying storage" : "";
+    return all
+        + (steady.isEmpty()
+            ? ""
+            : " (" + name(steady.getFirst()) + " " + does(steady.getFirst()) + " steadily)")
+        + storage;
   }
 
   /**
@@ -128,18 +123,22 @@ public final class UsageText {
    * @param complete whether all accounts could be read
    */
   static String unaccounted(Resource resource, boolean complete) {
-    return (resource == Resource.DISK ? "The disk was" : "The processors were")
-        + " used more than before; the processes' accounts do not show by whom"
-        + (complete ? "" : ", as etcd-probe may not read all of them");
+    return (resource == Resource.DISK ? "Disk" : "CPU")
+        + " use rose, but no process accounts for it"
+        + (complete ? "" : " (etcd-probe cannot read all processes)");
   }
 
   /** The sentence if nothing can be read. */
   static String unseen(Resource resource) {
-    return "Who used the "
-        + (resource == Resource.DISK
-            ? "disk"
-            : resource == Resource.MEMORY ? "memory" : "processors")
-        + " meanwhile is unknown: etcd-probe may not read the accounts of other processes";
+    return "etcd-probe needs root to see which processes use " + name(resource);
+  }
+
+  private static String name(Resource resource) {
+    return switch (resource) {
+      case DISK -> "disk I/O";
+      case PROCESSOR -> "CPU";
+      case MEMORY -> "memory";
+    };
   }
 
   /** The process, and where it runs: {@code tar (container backup of pod jobs/nightly-1)}. */
@@ -165,11 +164,11 @@ public final class UsageText {
         switch (contributor.use()) {
           case DISK_WRITES -> "wrote " + amount + " to" + device;
           case DISK_READS -> "read " + amount + " from" + device;
-          case PROCESSOR -> "used " + processors(contributor);
+          case PROCESSOR -> "used " + cpus(contributor);
           case MEMORY -> "took " + amount + " more memory";
         };
     Double share = contributor.share();
-    return what + (share == null ? "" : ", " + FigureText.percent(share) + " of all");
+    return what + (share == null ? "" : ", " + FigureText.percent(share) + " of the total");
   }
 
   private static String does(Contributor contributor) {
@@ -177,14 +176,14 @@ public final class UsageText {
     return switch (contributor.use()) {
       case DISK_WRITES -> "writes " + amount;
       case DISK_READS -> "reads " + amount;
-      case PROCESSOR -> "uses " + processors(contributor);
+      case PROCESSOR -> "uses " + cpus(contributor);
       case MEMORY -> "takes " + amount;
     };
   }
 
-  private static String processors(Contributor contributor) {
+  private static String cpus(Contributor contributor) {
     double number = Math.round(contributor.perSecond() * 100) / 100.0;
-    return LatencyText.significant(number) + (number == 1 ? " processor" : " processors");
+    return LatencyText.significant(number) + (number == 1 ? " CPU" : " CPUs");
   }
 
   private static String since(Contributor contributor, Instant began) {
@@ -198,10 +197,10 @@ public final class UsageText {
     }
     long seconds = Math.round(before.toMillis() / 1e3);
     return seconds == 0
-        ? ", from the same moment on"
-        : ", beginning "
+        ? ", starting at the same time"
+        : ", starting "
             + FigureText.seconds(Math.abs(seconds))
-            + (seconds > 0 ? " before" : " later");
+            + (seconds > 0 ? " earlier" : " later");
   }
 
   private static String confidence(Contributor contributor) {

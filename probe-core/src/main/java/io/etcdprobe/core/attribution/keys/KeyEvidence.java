@@ -75,7 +75,7 @@ public final class KeyEvidence {
     evidence.add(new Evidence("most_written_bytes_per_second", group.bytesPerSecond(), SOURCE));
     return changed(
         finding,
-        finding.text() + "; most written: " + keys.text(byBytes).orElseThrow(),
+        finding.text() + ". Most written: " + keys.text(byBytes).orElseThrow(),
         evidence,
         finding.advice());
   }
@@ -88,7 +88,8 @@ public final class KeyEvidence {
             finding.text(),
             finding.evidence(),
             finding.advice()
-                + "; to see which keys are written most, let the probe's user read all keys")
+                + (finding.advice().endsWith(".") ? "" : ".")
+                + " To see the most written keys, let etcd-probe's user read all keys.")
         : finding;
   }
 

@@ -1,9 +1,21 @@
 package io.etcdprobe.core.common.latency;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+
 /** Formats figures for messages. */
 public final class FigureText {
 
   private FigureText() {}
+
+  /** Returns the time of day, such as {@code 03:17:05 UTC}. */
+  public static String time(Instant time) {
+    return DateTimeFormatter.ISO_LOCAL_TIME.format(
+            time.truncatedTo(ChronoUnit.SECONDS).atOffset(ZoneOffset.UTC))
+        + " UTC";
+  }
 
   public static String seconds(double seconds) {
     return LatencyText.of(seconds * 1e9);

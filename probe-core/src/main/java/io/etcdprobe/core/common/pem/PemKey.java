@@ -40,13 +40,13 @@ public final class PemKey {
   public static PrivateKey read(String text, PublicKey publicKey) throws PemException {
     PemText.Block block = keyBlock(text);
     if (block.label().equals(ENCRYPTED) || block.text().contains("ENCRYPTED")) {
-      throw new PemException("is encrypted: give a key without a passphrase");
+      throw new PemException("is encrypted. Use a key without a passphrase");
     }
     byte[] der = block.decode();
     byte[] pkcs8 = block.label().equals(PKCS8) ? der : wrap(der, publicKey);
     PrivateKey key = parse(pkcs8, publicKey);
     if (!fit(key, publicKey)) {
-      throw new PemException("does not fit the certificate: it belongs to another key pair");
+      throw new PemException("does not match the certificate");
     }
     return key;
   }
@@ -55,7 +55,7 @@ public final class PemKey {
     List<PemText.Block> keys =
         PemText.blocks(text).stream().filter(block -> block.label().endsWith(PKCS8)).toList();
     if (keys.isEmpty()) {
-      throw new PemException("holds no private key");
+      throw new PemException("contains no private key");
     }
     return keys.getFirst();
   }
@@ -66,7 +66,7 @@ public final class PemKey {
           .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     } catch (InvalidKeySpecException otherOrDamaged) {
       throw new PemException(
-          "does not fit the certificate or is damaged: the certificate needs a key of type "
+          "is damaged or does not match the certificate, which needs a key of type "
               + publicKey.getAlgorithm(),
           otherOrDamaged);
     } catch (NoSuchAlgorithmException unknown) {

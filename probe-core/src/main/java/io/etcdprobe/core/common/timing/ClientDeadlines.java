@@ -49,7 +49,7 @@ public final class ClientDeadlines {
           + ".";
     }
     return stall
-        + " delays API writes that use this member by as much"
+        + " delays API writes that use this member by that long"
         + (members > 2 ? ", or all writes if it is the leader." : ".");
   }
 }

@@ -37,7 +37,7 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
       throw new IllegalArgumentException(
           "election timeout "
               + text(election)
-              + " is over 50s, which etcd refuses; give a shorter one");
+              + " is over 50s, which etcd rejects. Use a shorter one");
     }
     if (election.compareTo(heartbeat.multipliedBy(5)) < 0) {
       throw new IllegalArgumentException(
@@ -45,7 +45,7 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
               + text(election)
               + " is under five heartbeats of "
               + text(heartbeat)
-              + ", which etcd refuses; give at least "
+              + ", which etcd rejects. Use at least "
               + text(heartbeat.multipliedBy(5)));
     }
   }

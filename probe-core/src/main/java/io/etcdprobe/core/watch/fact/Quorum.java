@@ -61,13 +61,7 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
   /** {@code 2 of 3 members are available, 2 are needed}. */
   public String text() {
     return known
-        ? serving
-            + " of "
-            + voters
-            + " members are available, "
-            + needed
-            + (needed == 1 ? " is needed" : " are needed")
-        : "%s of the %s watched voting members are available; the cluster's size is unknown"
-            .formatted(serving, voters);
+        ? "%s of %s members are available (quorum is %s)".formatted(serving, voters, needed)
+        : "%s of %s watched voters are available (cluster size unknown)".formatted(serving, voters);
   }
 }

@@ -84,33 +84,24 @@ public record StallSeverity(
   /** The consequence of the stalls, as the part of a sentence after a colon. */
   public String meaning(Stalls stalls) {
     return switch (otherVoters) {
-      case NONE ->
-          "a cluster of one has no leadership to lose; every write waits as long as the stall";
-      case UNKNOWN ->
-          "every write waits as long as the stall; the leadership may be lost as well, but the"
-              + " number of voting members is unknown";
+      case NONE -> "and every write waited that long";
+      case UNKNOWN -> "which delays writes and may trigger an election";
       case SOME -> ofSeveral(stalls);
     };
   }
 
   private String ofSeveral(Stalls stalls) {
+    String limit = FigureText.seconds(riskSeconds);
     if (risky(stalls.longestSeconds)) {
-      return stalls.led
-          ? "beyond (E-1)H = " + FigureText.seconds(riskSeconds) + " the leadership can be lost"
-          : "as leader it could have lost the leadership, beyond (E-1)H = "
-              + FigureText.seconds(riskSeconds);
+      return "long enough to trigger an election"
+          + (stalls.led ? "" : " if it led")
+          + " ("
+          + limit
+          + ")";
     }
-    if (!stalls.led) {
-      return "as leader its heartbeats would have been late, beyond 2H = "
-          + FigureText.seconds(lateSeconds)
-          + "; from "
-          + FigureText.seconds(riskSeconds)
-          + " on a leadership can be lost";
-    }
-    return "heartbeats are late beyond 2H = "
-        + FigureText.seconds(lateSeconds)
-        + ", and from "
-        + FigureText.seconds(riskSeconds)
-        + " on a leadership can be lost";
+    return (stalls.led ? "which delays heartbeats" : "which would delay a leader's heartbeats")
+        + " (elections start at "
+        + limit
+        + ")";
   }
 }

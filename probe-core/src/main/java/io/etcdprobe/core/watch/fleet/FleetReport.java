@@ -56,9 +56,9 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
     return other.isEmpty() || !cluster.trouble().isEmpty()
         ? cluster
         : cluster.with(
-            "has the same identifier as "
+            "has the same cluster ID as "
                 + other.get()
-                + ": they are one cluster, or were started with the same token and URLs");
+                + ", so they are one cluster or were started with the same token and URLs");
   }
 
   private static int urgency(ClusterState cluster) {

@@ -60,10 +60,35 @@ public final class ClusterJudge {
     Facts facts = Facts.of(window);
     List<Fired> fired = fire(facts, tracker.lately(), between);
     List<Finding> findings =
-        tracker.update(remaining(fired, facts), window.nowNanos(), window.now()).stream()
+        withoutEffects(
+                tracker.update(remaining(fired, facts), window.nowNanos(), window.now()), facts)
+            .stream()
             .map(finding -> Impact.describe(finding, facts))
             .toList();
     return new Evaluation(facts, fired, findings, longestStall(facts));
+  }
+
+  /**
+   * Leaves out each finding that another one of the same member explains. Findings linger, so one
+   * fault would otherwise show twice for a few seconds whenever its diagnosis changes.
+   */
+  private List<Finding> withoutEffects(List<Finding> open, Facts facts) {
+    List<Finding> shown = new ArrayList<>(open);
+    for (Finding effect : open.reversed()) {
+      if (!effect.member().equals(Finding.CLUSTER)
+          && shown.stream().anyMatch(cause -> explains(cause, effect, facts))) {
+        shown.remove(effect);
+      }
+    }
+    return shown;
+  }
+
+  private boolean explains(Finding cause, Finding effect, Facts facts) {
+    return cause.member().equals(effect.member())
+        && cause.severity().compareTo(effect.severity()) >= 0
+        && SuppressionTable.ROWS.stream()
+            .anyMatch(
+                row -> row.applies(tracker.suspicion(cause), tracker.suspicion(effect), facts));
   }
 
   /** Until the member list is read, a member is called by its address or its ID. */

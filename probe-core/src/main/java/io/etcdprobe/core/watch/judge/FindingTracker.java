@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -81,6 +82,11 @@ public final class FindingTracker {
     List<Finding> findings = reported(states);
     findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::since));
     return findings;
+  }
+
+  /** Returns the suspicion that an open finding currently reports. */
+  Suspicion suspicion(Finding finding) {
+    return Objects.requireNonNull(states.get(new Key(finding.member(), finding.cause()))).suspicion;
   }
 
   /** Drops everything about a member, whose suspicions continue under another name. */

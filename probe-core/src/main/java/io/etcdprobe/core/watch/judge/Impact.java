@@ -129,10 +129,10 @@ final class Impact {
       case MEMBER_DOWN, NOT_SERVING -> absentApiServer() + redundancy();
       case NOT_STARTED -> redundancy();
       case NOT_REACHABLE ->
-          "Clients may feel nothing, but trouble on " + name + " would go unnoticed.";
+          "Clients may be unaffected, but a problem on " + name + " would go unnoticed.";
       case PEER_LINK_DOWN ->
-          "Clients feel nothing now, but if the leader fails, the others may not be able to elect"
-              + " one.";
+          "Clients are not affected now, but if the leader fails, the others may not be able to"
+              + " elect one.";
       case DISK_FULL ->
           "etcd on "
               + name
@@ -148,17 +148,18 @@ final class Impact {
       case QUOTA -> "At the quota, etcd rejects all writes except deletes. " + leases();
       case ALARM -> "etcd rejects writes until the alarm is disarmed. " + leases();
       case NOT_COMPACTED ->
-          "Clients feel nothing yet, but at the quota etcd will reject their writes.";
-      case FRAGMENTATION -> "Clients feel nothing, but the empty space counts toward the quota.";
+          "Clients are not affected yet, but at the quota etcd will reject their writes.";
+      case FRAGMENTATION ->
+          "Clients are not affected, but the unused space counts toward the quota.";
       case LEADER_FLAPPING -> election() + " That happens again with each election.";
       case NOT_DURABLE ->
-          "Clients feel nothing now, but confirmed writes can be lost when a machine fails.";
+          "Clients are not affected now, but confirmed writes can be lost when a machine fails.";
       case DATA_DIVERGED -> "Clients get different data depending on the member that they reach.";
       case CERTIFICATE_EXPIRY ->
           "Open connections keep working, but after the expiry no new one can be made, so a restart"
               + " causes an outage.";
       case SETTINGS_DIFFER ->
-          "Clients may feel nothing yet. The smallest quota stops all writes when it is reached,"
+          "Clients may not be affected yet. The smallest quota stops all writes when it is reached,"
               + " and a shorter election timeout causes needless elections.";
       case REVISION_WENT_BACK ->
           facts.servesKubernetes()
@@ -166,9 +167,9 @@ final class Impact {
                   + " new writes."
               : "Clients that cache data or watch from a revision keep outdated data and miss new"
                   + " writes.";
-      case VERSION_DEFECT -> "Clients feel nothing until the defect is triggered.";
+      case VERSION_DEFECT -> "Clients are not affected until the bug is triggered.";
       case CLOCK ->
-          "Clients feel nothing unless the clock is so far off that certificates or tokens are"
+          "Clients are not affected unless the clock is so far off that certificates or tokens are"
               + " rejected.";
       // Only explain reports these.
       case STOPPED,
@@ -285,7 +286,7 @@ final class Impact {
   private String redundancy() {
     int margin = facts.quorum().margin();
     if (facts.quorum().serving() == 0) {
-      return "No write can commit, unless only the probe's own connection is at fault.";
+      return "No write can commit, unless only etcd-probe's own connection is at fault.";
     }
     if (!facts.quorum().known()) {
       return "Clients of " + name + " need another member.";

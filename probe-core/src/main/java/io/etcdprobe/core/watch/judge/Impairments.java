@@ -79,7 +79,7 @@ final class Impairments {
             .mapToDouble(step -> Lookback.slowest(member, EtcdMetric.WAL_FSYNC, now, step))
             .max()
             .orElse(0);
-    return slowest >= limit ? "an fdatasync took " + FigureText.seconds(slowest) : null;
+    return slowest >= limit ? "fsync took " + FigureText.seconds(slowest) : null;
   }
 
   /** The leader's view covers every cause of a delay, and members that the probe cannot reach. */

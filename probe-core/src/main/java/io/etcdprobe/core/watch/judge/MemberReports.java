@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -12,15 +13,24 @@ import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the reports on single members. */
 final class MemberReports {
 
   private static final int ENOUGH_FOR_P99 = 100;
+
+  private static final Set<Cause> ABOUT_FSYNC =
+      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.MAINTENANCE, Cause.DEFRAGMENTATION);
+  private static final Set<String> FSYNC_EVIDENCE =
+      Set.of("p99_fsync_seconds", "longest_fsync_seconds", "hanging_seconds");
 
   private MemberReports() {}
 
@@ -35,6 +45,8 @@ final class MemberReports {
     latency("serializable-read", member.canary().serializable(), latencies);
     latency("status", member.status(), latencies);
     fsync(member, latencies);
+    reportedFsync(member, facts, findings)
+        .ifPresent(nanos -> latencies.put(MemberReport.DISK, nanos));
     Map<String, String> troubles = new LinkedHashMap<>();
     String endpoint = member.endpoint();
     error("raft-status", member.raft(), endpoint, troubles);
@@ -45,7 +57,7 @@ final class MemberReports {
     error("linearizable-read", member.canary().linearizable(), endpoint, troubles);
     error("serializable-read", member.canary().serializable(), endpoint, troubles);
     if (!member.diskSeen() && !member.metrics().isEmpty()) {
-      String nothing = "its metrics do not have " + EtcdMetric.WAL_FSYNC;
+      String nothing = "its metrics lack " + EtcdMetric.WAL_FSYNC;
       troubles.put(MemberReport.DISK, troubles.getOrDefault("metrics", nothing));
     }
     boolean reachable =
@@ -160,9 +172,28 @@ final class MemberReports {
     if (outcomes.isEmpty() || outcomes.getLast().error() == null) {
       return;
     }
-    String text = outcomes.getLast().error().text();
-    int reason = text.indexOf(": ");
-    troubles.put(
-        source, text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text);
+    troubles.put(source, outcomes.getLast().error().textWithout(endpoint));
+  }
+
+  /**
+   * Returns the fsync time in the period that the member's findings cover, in nanoseconds: the p99
+   * of a slow disk, or the length of a stall. A p99 over a longer period would hide both, because a
+   * slow disk completes few fsyncs.
+   */
+  private static OptionalLong reportedFsync(
+      MemberWindow member, Facts facts, List<Finding> findings) {
+    LongStream own =
+        findings.stream()
+            .filter(finding ->
+                finding.member().equals(member.name()) && ABOUT_FSYNC.contains(finding.cause()))
+            .flatMap(finding -> finding.evidence().stream())
+            .filter(evidence -> FSYNC_EVIDENCE.contains(evidence.key()))
+            .mapToLong(evidence -> Math.round(evidence.value() * 1e9));
+    LongStream shared =
+        facts.sharedStalls().lately().stream()
+            .flatMap(meeting -> meeting.shares().stream())
+            .filter(share -> share.member().is(member))
+            .mapToLong(share -> share.stall().nanos());
+    return LongStream.concat(own, shared).max();
   }
 }

@@ -75,7 +75,7 @@ final class ServingCheck {
     if (member == null
         || member.canary().linearizable().isEmpty()
         || (info.learner() && raft != null)) {
-      return byLeader(info.id(), inStep, cluster, "the probe has no readings of it");
+      return byLeader(info.id(), inStep, cluster, "etcd-probe does not watch it");
     }
     ReadResult<Long> read = member.canary().linearizable().getLast();
     ReadError error = read.error();

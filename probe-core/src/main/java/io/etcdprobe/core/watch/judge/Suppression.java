@@ -44,6 +44,8 @@ public record Suppression(
     CAUSE_IS_WARNING,
     /** The cause is at least as severe as the effect. */
     CAUSE_IS_AS_SEVERE,
+    /** The cause is more severe than the effect. */
+    CAUSE_IS_MORE_SEVERE,
     /** The cause can lengthen the fdatasync times that the member reports. */
     CAUSE_DISTORTS_FSYNC_TIMES,
     /** The cause was measured directly, and the member waited for its disk. */
@@ -55,6 +57,7 @@ public record Suppression(
       return switch (this) {
         case CAUSE_IS_WARNING -> cause.severity() != Severity.INFO;
         case CAUSE_IS_AS_SEVERE -> cause.severity().compareTo(effect.severity()) >= 0;
+        case CAUSE_IS_MORE_SEVERE -> cause.severity().compareTo(effect.severity()) > 0;
         case CAUSE_DISTORTS_FSYNC_TIMES -> !cause.unrelatedToDisk();
         case BLOCKED_ON_DISK ->
             cause.measured()

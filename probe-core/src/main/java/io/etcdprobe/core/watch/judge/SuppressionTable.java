@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import static io.etcdprobe.core.finding.Cause.ALARM;
 import static io.etcdprobe.core.finding.Cause.APPLY_BACKLOG;
 import static io.etcdprobe.core.finding.Cause.CLIENT_LOAD;
 import static io.etcdprobe.core.finding.Cause.CPU_STARVED;
@@ -17,6 +18,7 @@ import static io.etcdprobe.core.finding.Cause.NOT_REACHABLE;
 import static io.etcdprobe.core.finding.Cause.NOT_SERVING;
 import static io.etcdprobe.core.finding.Cause.NO_LEADER;
 import static io.etcdprobe.core.finding.Cause.OVERLOAD;
+import static io.etcdprobe.core.finding.Cause.QUOTA;
 import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
 import static io.etcdprobe.core.finding.Cause.REVISION_WENT_BACK;
 import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
@@ -25,6 +27,7 @@ import static io.etcdprobe.core.finding.Cause.WRITES_STALLED;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.BLOCKED_ON_DISK;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_DISTORTS_FSYNC_TIMES;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_AS_SEVERE;
+import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_MORE_SEVERE;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.CAUSE_IS_WARNING;
 import static io.etcdprobe.core.watch.judge.Suppression.Condition.EFFECT_IS_INFERRED;
 import static io.etcdprobe.core.watch.judge.Suppression.Scope.CLUSTER;
@@ -97,10 +100,15 @@ public final class SuppressionTable {
               .because("a member that is down does not respond"),
           row(Set.of(MEMBER_DOWN, CPU_STARVED), DISK)
               .when(CAUSE_DISTORTS_FSYNC_TIMES, EFFECT_IS_INFERRED)
-              .because("fdatasync times include the time in which the process did not run"),
+              .because("fsync times include the time in which the process did not run"),
           row(Set.of(DISK_SLOW), Set.of(DISK_STALL))
               .when(CAUSE_IS_AS_SEVERE)
-              .because("the stalls are the slowest fdatasyncs of a slow disk"),
+              .because("the stalls are the slowest fsyncs of a slow disk"),
+          row(Set.of(DISK_STALL), Set.of(DISK_SLOW))
+              .when(CAUSE_IS_MORE_SEVERE)
+              .because("stalls raise the average and the p99 of fsync"),
+          row(Set.of(ALARM), Set.of(QUOTA))
+              .because("the NOSPACE alarm means that the quota was reached"),
           row(with(DISK, CPU_STARVED), Set.of(CLIENT_LOAD))
               .when(CAUSE_IS_WARNING)
               .lingering()

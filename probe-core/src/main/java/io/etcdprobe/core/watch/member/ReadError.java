@@ -59,4 +59,10 @@ public record ReadError(Kind kind, String text) {
       case UNRESOLVABLE, TLS, UNAUTHENTICATED, FORBIDDEN, NOT_ETCD, GARBAGE, TOO_LARGE -> false;
     };
   }
+
+  /** Returns the text without the endpoint that it starts with, if it does. */
+  public String textWithout(String endpoint) {
+    int reason = text.indexOf(": ");
+    return text.startsWith(endpoint) && reason >= 0 ? text.substring(reason + 2) : text;
+  }
 }

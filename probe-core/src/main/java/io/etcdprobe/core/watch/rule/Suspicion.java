@@ -68,7 +68,7 @@ public record Suspicion(
         member, cause, severity, text, all, advice, afterNanos, unrelatedToDisk, measured);
   }
 
-  /** The same with advice for whoever knows more than the cause. */
+  /** Returns the same with more specific advice than that of the cause. */
   public Suspicion advice(String other) {
     return new Suspicion(
         member, cause, severity, text, evidence, other, afterNanos, unrelatedToDisk, measured);

@@ -28,7 +28,7 @@ class FindingUsersTest {
         cause,
         Severity.WARNING,
         MIDNIGHT.plusSeconds(since),
-        "an fdatasync of the WAL took about 1.4s",
+        "fsync took 1.4s",
         List.of(evidence),
         "look");
   }
@@ -70,9 +70,8 @@ class FindingUsersTest {
 
     assertThat(found.text())
         .isEqualTo(
-            "an fdatasync of the WAL took about 1.4s. Meanwhile nightly-backup"
-                + " (nightly-backup.service) wrote 31 MB/s to the same device, 94% of all,"
-                + " beginning 6s before (high confidence)");
+            "fsync took 1.4s. Meanwhile nightly-backup (nightly-backup.service) wrote 31 MB/s to"
+                + " the same device, 94% of the total, starting 6s earlier (high confidence)");
     assertThat(found.contributors())
         .containsExactly(
             new Contributor(
@@ -134,22 +133,19 @@ class FindingUsersTest {
 
     assertThat(completed(idle, Sight.ALL, 605, stall).text())
         .endsWith(
-            ". The processes here used the disk no more than before: look at the storage below it"
-                + " and its other users");
+            ". No process on this node used more disk I/O than before, so check the underlying"
+                + " storage");
     users.complete(report(606), "m3", List.of(idle), Sight.ALL, 0, Place::of);
     assertThat(completed(unseen, Sight.PART, 605, stall).text())
         .endsWith(
-            ". The disk was used more than before; the processes\' accounts do not show by whom,"
-                + " as etcd-probe may not read all of them");
+            ". Disk use rose, but no process accounts for it (etcd-probe cannot read all"
+                + " processes)");
     users.complete(report(606), "m3", List.of(idle), Sight.ALL, 0, Place::of);
     assertThat(completed(unseen, Sight.ALL, 605, stall).text())
-        .endsWith(
-            ". The disk was used more than before; the processes\' accounts do not show by whom");
+        .endsWith(". Disk use rose, but no process accounts for it");
     users.complete(report(606), "m3", List.of(idle), Sight.ALL, 0, Place::of);
     assertThat(completed(new UsageHistory(), Sight.NONE, 605, stall).text())
-        .endsWith(
-            ". Who used the disk meanwhile is unknown: etcd-probe may not read the accounts of"
-                + " other processes");
+        .endsWith(". etcd-probe needs root to see which processes use disk I/O");
   }
 
   @Test

@@ -61,8 +61,8 @@ class SidecarUsersTest {
 
     assertThat(completed.text())
         .isEqualTo(
-            "it is slow. Meanwhile tar wrote 31 MB/s to the same device, 94% of all, beginning"
-                + " 14s before");
+            "it is slow. Meanwhile tar wrote 31 MB/s to the same device, 94% of the total, starting"
+                + " 14s earlier");
     assertThat(completed.contributors()).containsExactly(writer(1));
   }
 

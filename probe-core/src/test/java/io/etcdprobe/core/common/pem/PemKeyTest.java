@@ -59,7 +59,7 @@ class PemKeyTest {
             PemKey.read(
                 pem("PRIVATE KEY", pair("EC", 256).getPrivate().getEncoded()), EC.getPublic()))
         .isInstanceOf(PemException.class)
-        .hasMessageContaining("another key pair");
+        .hasMessageContaining("does not match the certificate");
     assertThatThrownBy(
             () -> PemKey.read(pem("PRIVATE KEY", RSA.getPrivate().getEncoded()), EC.getPublic()))
         .isInstanceOf(PemException.class)
@@ -69,7 +69,7 @@ class PemKeyTest {
   @ParameterizedTest
   @CsvSource({
     "ENCRYPTED PRIVATE KEY, AAAA, is encrypted",
-    "CERTIFICATE, AAAA, holds no private key",
+    "CERTIFICATE, AAAA, contains no private key",
     "PRIVATE KEY, A, has a damaged PRIVATE KEY block",
     "PRIVATE KEY, AAAA, is damaged",
     "EC PRIVATE KEY, '', is damaged",

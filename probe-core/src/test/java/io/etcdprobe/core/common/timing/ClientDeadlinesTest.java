@@ -11,7 +11,7 @@ class ClientDeadlinesTest {
   @CsvSource({
     "899, 3, or all writes if it is the leader",
     "900, 3, can trigger an election",
-    "900, 1, use this member by as much.",
+    "900, 1, use this member by that long.",
     "6999, 3, fail after 7s",
     "7000, 3, time out",
     "8000, 3, time out",

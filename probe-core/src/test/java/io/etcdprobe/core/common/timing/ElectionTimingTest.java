@@ -29,7 +29,7 @@ class ElectionTimingTest {
   void shouldRefuseWhatEtcdRefuses() {
     assertThatThrownBy(() -> new ElectionTiming(ofMillis(100), ofMillis(499)))
         .hasMessage(
-            "election timeout 499ms is under five heartbeats of 100ms, which etcd refuses; give at"
+            "election timeout 499ms is under five heartbeats of 100ms, which etcd rejects. Use at"
                 + " least 500ms");
     assertThatThrownBy(() -> new ElectionTiming(ofMillis(100), ofMillis(50_001)))
         .hasMessageContaining("over 50s");

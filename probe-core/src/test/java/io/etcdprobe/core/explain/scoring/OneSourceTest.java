@@ -132,7 +132,7 @@ class OneSourceTest {
     Culprit culprit = story.judged().getFirst().culprit().orElseThrow();
 
     assertThat(culprit.why()).isEqualTo("disk stalls or CPU starved");
-    assertThat(culprit.advice()).contains("etcd-probe disk", "CPU quota");
+    assertThat(culprit.advice()).contains("etcd-probe disk", "cgroup limits");
   }
 
   /** It logs them when it is over, and so long after the election. */

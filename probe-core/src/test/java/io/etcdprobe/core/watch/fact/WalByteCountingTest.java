@@ -52,11 +52,7 @@ class WalByteCountingTest {
 
     assertThat(found)
         .singleElement()
-        .satisfies(one ->
-            assertThat(one.text())
-                .endsWith(
-                    "its version is unknown, so its WAL's bytes are assumed to be counted"
-                        + " twice, as before 3.6"));
+        .satisfies(one -> assertThat(one.text()).endsWith("(assuming etcd before 3.6)"));
   }
 
   @Test

@@ -87,8 +87,8 @@ class FleetReportTest {
                 cluster("b", "2", WatchStatus.OK),
                 cluster("c", "1", WatchStatus.OK)));
 
-    assertThat(report.cluster("a").orElseThrow().trouble()).contains("same identifier as c");
-    assertThat(report.cluster("c").orElseThrow().trouble()).contains("same identifier as a");
+    assertThat(report.cluster("a").orElseThrow().trouble()).contains("same cluster ID as c");
+    assertThat(report.cluster("c").orElseThrow().trouble()).contains("same cluster ID as a");
     assertThat(report.cluster("b").orElseThrow().trouble()).isEmpty();
     assertThat(report.clusters().getLast().name()).isEqualTo("b");
   }

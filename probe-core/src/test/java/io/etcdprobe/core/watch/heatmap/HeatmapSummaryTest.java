@@ -65,8 +65,7 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "Since 02:00 UTC, fdatasyncs took up to 1.4s, in each of 84 measured intervals of 5"
-                + " min.");
+            "Since 02:00 UTC, fdatasyncs took up to 1.4s, in each of 84 measured intervals of 5m.");
   }
 
   @Test

@@ -247,7 +247,7 @@ class AvailabilityFactsTest {
   void findsMembersThatAreTooSlowWithoutWaitingForAFinding() {
     assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.3).healthy(1))).isNull();
     assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.7).healthy(1)))
-        .startsWith("an fdatasync took ");
+        .startsWith("fsync took ");
     assertThat(impairment(leading(6, 2), follower("m3").silent(ReadError.Kind.NO_CONNECTION, 6)))
         .startsWith("it confirmed a write at least ");
     assertThat(impairment(leading(1, 0), follower("m3").second(MS, 1200 * MS, MS, MS)))

@@ -90,7 +90,7 @@ class BesideTheMemberTest {
     // 47.6 GB at 10 MB/s.
     assertThat(judge(member))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("full in 79m18s"))
+        .satisfies(one -> assertThat(one.text()).contains("full in 1h19m"))
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING));
   }
 
@@ -206,7 +206,7 @@ class BesideTheMemberTest {
         .singleElement()
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_STALL))
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.CRITICAL))
-        .satisfies(one -> assertThat(one.text()).contains("has hung for 1.3s and still does"));
+        .satisfies(one -> assertThat(one.text()).contains("has hung for 1.3s"));
   }
 
   @Test
@@ -218,7 +218,7 @@ class BesideTheMemberTest {
 
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(recent)))))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("of the probe", "950ms"));
+        .satisfies(one -> assertThat(one.text()).contains("a test write", "950ms"));
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(old))))).isEmpty();
     assertThat(judge(leader().healthy(60).probe(probe(1, 0, List.of(hosts))))).isEmpty();
   }
@@ -228,7 +228,7 @@ class BesideTheMemberTest {
     assertThat(judge(leader().healthy(20).probe(probe(5, 0, List.of()))))
         .singleElement()
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.INFO))
-        .satisfies(one -> assertThat(one.text()).contains("12ms", "etcd's recommended 10ms"));
+        .satisfies(one -> assertThat(one.text()).contains("12ms", "limit 10ms"));
     assertThat(judge(leader().healthy(20).probe(probe(1, 0, List.of())))).isEmpty();
   }
 
@@ -244,7 +244,7 @@ class BesideTheMemberTest {
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.INFO))
         .satisfies(one ->
             assertThat(one.text())
-                .contains("up to 700ms come every 60m (8 so far)", "1970-01-01T00:50:00Z"));
+                .contains("up to 700ms repeat every 1h (8 so far", "00:50:00 UTC"));
   }
 
   @Test
@@ -271,20 +271,21 @@ class BesideTheMemberTest {
         .singleElement()
         .satisfies(one ->
             assertThat(one.advice())
-                .startsWith("the device vda flushes in 40ms on average, so it is the device"))
-        .satisfies(one -> assertThat(one.text()).contains("those of the others 800µs"));
+                .startsWith("Device vda flushes in 40ms on average, so the device is slow"))
+        .satisfies(one -> assertThat(one.text()).contains("other members 800µs"));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "40 | 40 | writes in 40ms and flushes in 40ms on average, so it is the device;",
-        "40 | 1 | writes in 40ms and flushes in 1ms on average, so only its writes are slow or"
-            + " held up (by a hypervisor or a limit of the volume), not its flushes;",
-        "1 | 40 | writes in 1ms and flushes in 40ms on average, so it is the device's flush;",
-        "1 | 1 | writes in 1ms and flushes in 1ms on average, so the cause is above the device;",
-        "40 | -1 | writes in 40ms on average, so it is the device;"
+        "40 | 40 | writes in 40ms and flushes in 40ms on average, so the device is slow.",
+        "40 | 1 | writes in 40ms and flushes in 1ms on average, so a hypervisor or a volume limit"
+            + " may throttle its writes.",
+        "1 | 40 | writes in 1ms and flushes in 40ms on average, so its flushes are slow.",
+        "1 | 1 | writes in 1ms and flushes in 1ms on average, so the delay is above it, such as in"
+            + " the file system.",
+        "40 | -1 | writes in 40ms on average, so the device is slow."
       })
   void shouldSayByTheDevicesWritesAndFlushesWhereTheSlownessLies(
       int write, int flush, String said) {
@@ -316,7 +317,7 @@ class BesideTheMemberTest {
 
     assertThat(judge(slow, follower("m2").healthy(18), follower("m3").healthy(18)))
         .singleElement()
-        .satisfies(one -> assertThat(one.advice()).startsWith("the device vda " + said));
+        .satisfies(one -> assertThat(one.advice()).startsWith("Device vda " + said));
   }
 
   /** A machine of four processors, some seconds later, that lacked a part of its time. */

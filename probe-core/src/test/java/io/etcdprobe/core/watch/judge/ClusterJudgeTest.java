@@ -98,8 +98,7 @@ class ClusterJudgeTest {
     assertThat(judge(leader, follower("m2").healthy(20), follower("m3").healthy(20)))
         .singleElement()
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(Severity.WARNING))
-        .satisfies(
-            suspicion -> assertThat(suspicion.text()).contains("400ms", "2 more were beyond"));
+        .satisfies(suspicion -> assertThat(suspicion.text()).contains("400ms", "3 stalls in 20s"));
   }
 
   @Test
@@ -124,7 +123,8 @@ class ClusterJudgeTest {
         .filteredOn(suspicion -> suspicion.cause() == Cause.DISK_STALL)
         .singleElement()
         .satisfies(suspicion -> assertThat(suspicion.severity()).isEqualTo(severity))
-        .satisfies(suspicion -> assertThat(suspicion.text()).contains("leadership can be lost"));
+        .satisfies(suspicion ->
+            assertThat(suspicion.text()).contains("long enough to trigger an election"));
   }
 
   @Test

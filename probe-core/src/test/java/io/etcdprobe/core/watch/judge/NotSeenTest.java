@@ -53,7 +53,7 @@ class NotSeenTest {
                 leader, Samples.follower("m2").healthy(35), Samples.follower("m3").healthy(35)));
 
     assertThat(stall.severity()).isEqualTo(severity);
-    assertThat(stall.text()).contains("H = 100ms and E = 1s assumed");
+    assertThat(stall.text()).contains("assuming default timeouts");
   }
 
   @Test
@@ -84,7 +84,7 @@ class NotSeenTest {
         only(Cause.DISK_STALL, assumed(leader, told, Samples.follower("m3").healthy(35)));
 
     assertThat(stall.severity()).isEqualTo(Severity.INFO);
-    assertThat(stall.text()).contains("beyond 2H = 1s").doesNotContain("assumed");
+    assertThat(stall.text()).contains("elections start at 4.5s").doesNotContain("assuming");
   }
 
   @Test
@@ -126,7 +126,7 @@ class NotSeenTest {
     assertThat(seen).extracting(Suspicion::cause).containsExactly(Cause.NETWORK_LOSS);
     assertThat(unseen).extracting(Suspicion::cause).containsExactly(Cause.SLOW_REQUESTS);
     assertThat(unseen.getFirst().text())
-        .contains("up to 900ms", "the disks of m1, m2, m3 are not seen")
+        .contains("up to 900ms", "disk metrics are missing for m1, m2, m3")
         .doesNotContain("lost");
   }
 
@@ -141,7 +141,7 @@ class NotSeenTest {
                 late(Samples.follower("m3"))));
 
     assertThat(found).extracting(Suspicion::cause).containsExactly(Cause.SLOW_REQUESTS);
-    assertThat(found.getFirst().text()).contains("the disks of m1 are not seen");
+    assertThat(found.getFirst().text()).contains("disk metrics are missing for m1");
   }
 
   /** The highest of forty is no p99. Since its process started there were more. */

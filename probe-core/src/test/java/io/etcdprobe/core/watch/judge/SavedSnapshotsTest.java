@@ -41,8 +41,7 @@ class SavedSnapshotsTest {
           assertThat(only.member()).isEqualTo("m1");
           assertThat(only.cause()).isEqualTo(Cause.MAINTENANCE);
           assertThat(only.severity()).isEqualTo(Severity.CRITICAL);
-          assertThat(only.text())
-              .contains("a client took a snapshot of the database (20 MB)", "2.5s");
+          assertThat(only.text()).contains("a client saved a snapshot (20 MB)", "2.5s");
           assertThat(only.advice()).contains("another disk");
         });
   }

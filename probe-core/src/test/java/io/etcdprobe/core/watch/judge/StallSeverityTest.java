@@ -133,8 +133,8 @@ class StallSeverityTest {
         .singleElement()
         .extracting(Suspicion::text)
         .asString()
-        .containsPattern("was paused for (at least )?0?[.0-9]+ (ms|s)")
-        .contains("2 more beyond 2H, on the leader: heartbeats are late beyond 2H = 200ms");
+        .containsPattern("was paused for (at least )?0?[.0-9]+(ms|s)")
+        .contains("on the leader, which delays heartbeats", "3 delays in 20s");
   }
 
   /** A lost packet is sent again after 200 ms, and after 400 ms more. */
@@ -204,12 +204,12 @@ class StallSeverityTest {
     assertThat(Samples.judge(listed))
         .singleElement()
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING))
-        .satisfies(one -> assertThat(one.text()).contains("a cluster of one", "every write waits"))
-        .satisfies(one -> assertThat(one.text()).doesNotContain("can be lost"));
+        .satisfies(one -> assertThat(one.text()).contains("every write waited"))
+        .satisfies(one -> assertThat(one.text()).doesNotContain("election"));
     assertThat(Samples.judge(Samples.unlisted(listed)))
         .singleElement()
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING))
-        .satisfies(one -> assertThat(one.text()).contains("is unknown").doesNotContain("of one"));
+        .satisfies(one -> assertThat(one.text()).contains("may trigger an election"));
     assertThat(
             Samples.judge(
                 Samples.unlisted(
@@ -225,7 +225,7 @@ class StallSeverityTest {
                 Samples.cluster(Samples.leader().asked(40, new Random(5), Stop.at(30, 1.3)))))
         .singleElement()
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.CPU_STARVED))
-        .satisfies(one -> assertThat(one.text()).contains("a cluster of one"));
+        .satisfies(one -> assertThat(one.text()).contains("every write waited"));
   }
 
   @Test
@@ -236,17 +236,13 @@ class StallSeverityTest {
 
     assertThat(Samples.judge(Samples.assuming(given)))
         .singleElement()
-        .satisfies(one ->
-            assertThat(one.text())
-                .endsWith(
-                    "(H = 100ms and E = 1s assumed, as the member's timing is unknown; set"
-                        + " heartbeat-interval and election-timeout)"));
+        .satisfies(one -> assertThat(one.text()).endsWith("(assuming default timeouts)"));
     assertThat(Samples.judge(told))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).doesNotContain("assumed"));
+        .satisfies(one -> assertThat(one.text()).doesNotContain("assuming"));
     assertThat(Samples.judge(given))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).doesNotContain("assumed"));
+        .satisfies(one -> assertThat(one.text()).doesNotContain("assuming"));
   }
 
   @Test

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The advice of findings: it harms no member, and covers the causes that the finding names. */
 class AdviceTest {
+  private static final String MOVE =
+      "First move the leadership to m2: `etcdctl --endpoints http://m1 move-leader m2`. ";
 
   private static Suspicion only(Samples... members) {
     assertThat(Samples.judge(cluster(members))).hasSize(1);
@@ -39,27 +41,26 @@ class AdviceTest {
             only(leader().healthy(26), follower("m2").healthy(24).fsync(1.5).healthy(2), well)
                 .advice())
         .isEqualTo(
-            "check who else writes to the disk of m2 or to its storage, and whether it is"
-                + " throttled or out of burst credits; then measure it at a quiet hour with"
-                + " etcd-probe disk --no-burst");
+            "Find what else uses the disk on m2: `sudo etcd-probe watch`. If nothing does, check"
+                + " for throttling or exhausted burst credits, and measure the disk at a quiet"
+                + " time: `sudo etcd-probe disk --no-burst`");
     assertThat(
             only(leader().healthy(24).fsync(1.5).healthy(2), follower("m2").healthy(26), well)
                 .advice())
-        .isEqualTo(
-            "move the leadership away first (etcdctl move-leader); check who else writes to the"
-                + " disk of m1 or to its storage, and whether it is throttled or out of burst"
-                + " credits; then measure it at a quiet hour with etcd-probe disk --no-burst");
+        .startsWith(MOVE)
+        .endsWith("`sudo etcd-probe disk --no-burst`");
   }
 
   @Test
   void shouldNotMeasureASlowDiskWhileItsMemberLeads() {
-    String measure = "then measure it at a quiet hour with etcd-probe disk --no-burst";
+    String measure = "at a quiet time: `sudo etcd-probe disk --no-burst`";
 
     assertThat(only(slow(leader()), follower("m2").healthy(18), follower("m3").healthy(18)))
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_SLOW))
         .extracting(Suspicion::advice)
         .asString()
-        .endsWith(measure + ", once another member leads (etcdctl move-leader)");
+        .startsWith(MOVE)
+        .endsWith(measure);
     assertThat(only(leader().healthy(18), slow(follower("m2")), follower("m3").healthy(18)))
         .extracting(Suspicion::advice)
         .asString()
@@ -68,13 +69,13 @@ class AdviceTest {
   }
 
   @Test
-  void shouldCoverWhatMakesHeartbeatsLateBesidesTheProcessor() {
+  void shouldCoverWhatMakesHeartbeatsLateBesidesTheCpu() {
     Samples late = leader().healthy(20).value(EtcdMetric.HEARTBEAT_SEND_FAILURES, 8).healthy(3);
 
     Suspicion found = only(late, follower("m2").healthy(23), follower("m3").healthy(23));
 
-    assertThat(found.text()).contains("waits for a processor, a write or its log");
-    assertThat(found.advice()).contains("CPU quota", "disk", "the target of etcd's log");
+    assertThat(found.text()).contains("waits for a CPU, a write or its log");
+    assertThat(found.advice()).contains("cgroup limits", "disk", "log output");
   }
 
   @Test
@@ -82,6 +83,36 @@ class AdviceTest {
     Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
 
     assertThat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice())
-        .contains("the space on its volume");
+        .contains("a full disk", "`sudo journalctl -u etcd -n 50`");
+  }
+
+  @Test
+  void movesTheLeadershipOnlyToAMemberWithAFasterDisk() {
+    assertThat(
+            Samples.judge(cluster(slow(leader()), slow(follower("m2")), follower("m3").healthy(18)))
+                .getFirst()
+                .advice())
+        .contains("move-leader m3");
+    assertThat(Samples.judge(cluster(slow(leader()), slow(follower("m2")), slow(follower("m3")))))
+        .isNotEmpty()
+        .noneMatch(one -> one.advice().contains("move-leader"));
+  }
+
+  @Test
+  void replacesAHopelessDiskInsteadOfMeasuringIt() {
+    Samples hopeless = follower("m2").healthy(10);
+    for (int second = 0; second < 8; second++) {
+      hopeless.fsync(0.3).fsync(0.3).fsync(0.3).second(2 * MS, 60 * MS, 4 * MS, MS);
+    }
+
+    assertThat(only(leader().healthy(18), hopeless, follower("m3").healthy(18)).advice())
+        .contains("replace the disk")
+        .doesNotContain("--no-burst", "timeout");
+  }
+
+  @Test
+  void aMembersNameCannotAddToACommand() {
+    assertThat(Advice.canStop("a'; reboot `x`"))
+        .isEqualTo("`sudo etcd-probe can-stop 'a?; reboot ?x?'`");
   }
 }

@@ -54,8 +54,8 @@ public final class CompactionRule implements Rule {
     return List.of(
         Suspicion.of(Finding.CLUSTER, Cause.NOT_COMPACTED, severity)
             .text(
-                ("the history has never been compacted: the database keeps all %d revisions (%s),"
-                        + " and it grows until it reaches its quota")
+                ("the database keeps all %d revisions (%s), so it will grow until it reaches its"
+                        + " quota")
                     .formatted((long) revision, FigureText.bytes(inUse)))
             .evidence("revision", revision, EtcdMetric.REVISION)
             .evidence("db_in_use_bytes", inUse, EtcdMetric.DB_IN_USE));

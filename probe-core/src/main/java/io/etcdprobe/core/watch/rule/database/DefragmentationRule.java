@@ -108,28 +108,26 @@ public final class DefragmentationRule implements Rule {
     return Suspicion.of(member, Cause.DEFRAGMENTATION, severity)
         .text(
             what(defragmentation, seconds, bytes)
-                + (leads && cluster.voters() > 1 ? ", and it leads" : "")
-                + waiting(member, defragmentation, cluster)
-                + (others.isEmpty() ? "" : "; so does " + String.join(" and ", others))
+                + (leads && cluster.voters() > 1 ? " as the leader" : "")
+                + (others.isEmpty() ? "" : ", at the same time as " + String.join(" and ", others))
                 + (longest >= cluster.timing(member).lateHeartbeatNanos() / 1e9
-                    ? "; an fdatasync of the WAL took about "
-                        + FigureText.seconds(longest)
-                        + " meanwhile"
-                    : ""))
+                    ? ", with an fsync of " + FigureText.seconds(longest)
+                    : "")
+                + waiting(member, defragmentation, cluster))
         .evidence(evidence)
         .advice(
-            "let it finish. Next time, "
+            "Let it finish. Next time, "
                 + (cluster.voters() > 1
                     ? "defragment one member at a time, after moving its clients and the leadership"
-                        + " (etcdctl move-leader) to another member"
-                    : "choose a quiet time, because it serves no requests meanwhile"));
+                        + " to another member."
+                    : "choose a quiet time, because it serves no requests meanwhile."));
   }
 
   private static String what(Defragmentation defragmentation, double seconds, double bytes) {
-    String database = bytes > 0 ? "its database of " + FigureText.bytes(bytes) : "its database";
+    String database = bytes > 0 ? FigureText.bytes(bytes) : "its database";
     return defragmentation.underWay()
-        ? "it has been rewriting " + database + " for " + FigureText.seconds(seconds)
-        : "it rewrote " + database + " in " + FigureText.seconds(seconds);
+        ? "it has been defragmenting " + database + " for " + FigureText.seconds(seconds)
+        : "it defragmented " + database + " in " + FigureText.seconds(seconds);
   }
 
   private static double seconds(Defragmentation defragmentation, ClusterWindow cluster) {
@@ -165,26 +163,21 @@ public final class DefragmentationRule implements Rule {
     List<String> waiting = new ArrayList<>();
     if (anyLate(member.canary().serializable(), defragmentation, cluster, late)
         || anyLate(member.canary().linearizable(), defragmentation, cluster, late)) {
-      waiting.add("reads");
+      waiting.add("read");
     }
     if (anyLate(member.canary().puts(), defragmentation, cluster, late)) {
-      waiting.add("writes");
+      waiting.add("write");
     }
     if (anyLate(member.status(), defragmentation, cluster, late)) {
-      waiting.add("its status");
+      waiting.add("status");
     }
     if (anyLate(member.health(), defragmentation, cluster, late)) {
-      waiting.add("its health");
+      waiting.add("health");
     }
     if (waiting.isEmpty()) {
       return "";
     }
-    String last = waiting.removeLast();
-    String all = waiting.isEmpty() ? last : String.join(", ", waiting) + " and " + last;
-    boolean one = waiting.isEmpty() && last.startsWith("its");
-    return defragmentation.underWay()
-        ? "; " + all + (one ? " waits" : " wait") + " until it ends"
-        : "; " + all + " waited until it ended";
+    return ", blocking " + String.join("/", waiting) + " requests";
   }
 
   private static <T> boolean anyLate(

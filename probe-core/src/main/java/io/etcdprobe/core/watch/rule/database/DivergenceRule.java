@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.RevisionRead;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -56,23 +57,23 @@ public final class DivergenceRule implements Rule {
       MemberWindow member, List<MemberWindow> others, ClusterWindow cluster) {
     List<MemberWindow> all = new ArrayList<>(others);
     all.addFirst(member);
-    return suspicion(member.name(), "its data differs from that of the majority", all, cluster)
+    return suspicion(member.name(), "its data differs from the majority", all, cluster)
         .advice(
-            ("save its data in case it is the right copy (etcdctl --endpoints %s snapshot save"
-                    + " diverged.db), then run etcdctl member remove %s and add it again with an"
-                    + " empty data directory")
-                .formatted(member.endpoint(), member.id()));
+            ("Save its data in case it is the right copy%s: %s. Then remove the member, and add it"
+                    + " again with an empty data directory: %s")
+                .formatted(
+                    Advice.tls(cluster),
+                    Advice.etcdctl(member, "snapshot save diverged.db"),
+                    Advice.etcdctl(others.getFirst(), "member remove " + member.id())));
   }
 
   private static Suspicion withoutMajority(List<MemberWindow> members, ClusterWindow cluster) {
-    return suspicion(
-            Finding.CLUSTER,
-            "members hold different data, and no majority is known to agree",
-            members,
-            cluster)
+    return suspicion(Finding.CLUSTER, "no majority is known to agree", members, cluster)
         .advice(
-            "remove no member yet. Compare them with etcdctl endpoint hashkv --cluster, save a"
-                + " snapshot of each, and restore all members from the right one");
+            ("Do not remove a member yet. Compare them%s: %s. Save a snapshot of each, and restore"
+                    + " all members from the right one.")
+                .formatted(
+                    Advice.tls(cluster), Advice.etcdctl(cluster, "endpoint hashkv --cluster")));
   }
 
   /** Shows the revisions if they prove a difference from the first member, else the hashes. */

@@ -54,9 +54,9 @@ public final class MaintenanceRule implements Rule {
         suspicions.add(
             suspicion(
                 member.name(),
-                String.join("; ", works),
+                String.join(", and ", works),
                 evidence,
-                "it ends by itself; if the member is slow meanwhile, this is most likely why"));
+                "Wait for it to finish. The member may be slow until then."));
       }
       if (termFell(member) != null) {
         anew.add(member);
@@ -80,17 +80,17 @@ public final class MaintenanceRule implements Rule {
         peers(now, shortly, EtcdMetric.SNAPSHOT_RECEIVING, EtcdMetric.SNAPSHOT_RECEIVED);
     if (!to.isEmpty()) {
       double bytes = now.value(EtcdMetric.DB_SIZE);
-      String size = bytes > 0 ? " (its database has " + FigureText.bytes(bytes) + ")" : "";
-      works.add("it sends a snapshot to " + names(to, cluster) + size);
+      String size = bytes > 0 ? " (" + FigureText.bytes(bytes) + ")" : "";
+      works.add("it is sending a snapshot to " + names(to, cluster) + size);
       evidence.add(new Evidence("snapshots_sent_to", to.size(), EtcdMetric.SNAPSHOT_SENDING));
     }
     if (!from.isEmpty()) {
-      works.add("it receives a snapshot from " + names(from, cluster));
+      works.add("it is receiving a snapshot from " + names(from, cluster));
       evidence.add(
           new Evidence("snapshots_taken_from", from.size(), EtcdMetric.SNAPSHOT_RECEIVING));
     }
     if (now.value(EtcdMetric.SNAPSHOT_APPLYING) >= 1) {
-      works.add("it replaces its database with a snapshot");
+      works.add("it is replacing its database with a snapshot");
       evidence.add(new Evidence("snapshots_applied", 1, EtcdMetric.SNAPSHOT_APPLYING));
     }
   }
@@ -218,20 +218,20 @@ public final class MaintenanceRule implements Rule {
       suspicions.add(
           suspicion(
               Finding.CLUSTER,
-              "the cluster was restored from a snapshot or created anew: " + terms(member),
+              terms(member) + ", so the cluster was restored from a snapshot or recreated",
               evidence(member),
-              "check that all members belong to the new cluster; clients that keep a revision must"
-                  + " start over"));
+              "Check that all members belong to the new cluster, and restart the clients that watch"
+                  + " or cache keys."));
       return;
     }
     for (MemberWindow member : anew) {
       suspicions.add(
           suspicion(
               member.name(),
-              "its data were replaced: " + terms(member),
+              terms(member) + ", so its data was replaced",
               evidence(member),
-              "if nobody restored or recreated it, it now belongs to a different cluster: check its"
-                  + " data directory"));
+              "Check its data directory. Unless someone restored it, the member now belongs to a"
+                  + " different cluster."));
     }
   }
 

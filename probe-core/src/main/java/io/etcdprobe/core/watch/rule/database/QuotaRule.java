@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * a fragmentation of one half from 100 MB in use on), with a warning before them.
  */
 public final class QuotaRule implements Rule {
+  private static final String TOO_LITTLE = "If that frees too little, raise --quota-backend-bytes.";
 
   /** Two of the longest intervals between status requests. */
   private static final long STATUS_HOLDS_NANOS = 65 * Lookback.SECOND;
@@ -62,11 +64,12 @@ public final class QuotaRule implements Rule {
         Space space = Space.of(metrics);
         space(
             member,
+            cluster,
             space,
             QuotaForecast.of(member.sizes(), space.quota()).orElse(null),
             suspicions);
       } else if (status != null) {
-        space(member, Space.of(status), null, suspicions);
+        space(member, cluster, Space.of(status), null, suspicions);
       }
     }
     RaisedAlarms.of(cluster)
@@ -124,6 +127,7 @@ public final class QuotaRule implements Rule {
    */
   private static void space(
       MemberWindow member,
+      ClusterWindow cluster,
       Space space,
       @Nullable QuotaForecast growth,
       List<Suspicion> suspicions) {
@@ -139,27 +143,20 @@ public final class QuotaRule implements Rule {
                   Cause.QUOTA,
                   part >= FULL || imminent(growth) ? Severity.CRITICAL : Severity.WARNING)
               .text(
-                  "the database has reached %s of its quota%s. %s"
+                  "the database is at %s of its %s quota%s"
                       .formatted(
                           FigureText.percent(part),
-                          growth == null
-                              ? ""
-                              : ", and all of it in "
-                                  + FigureText.seconds(growth.secondsLeft())
-                                  + pace(growth),
+                          FigureText.bytes(space.quota()),
                           oneWriteLeft && part < 1
-                              ? "One write of "
+                              ? ", and one write of "
                                   + FigureText.bytes(space.quota() - size)
-                                  + " raises the NOSPACE alarm"
-                              : "At 100% the cluster rejects writes"))
+                                  + " would fill it"
+                              : growth == null ? "" : ", and " + forecast(growth)))
               .evidence("db_bytes", size, space.sizeSource())
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .evidence("quota_bytes", space.quota(), space.quotaSource())
               .evidence(growth == null ? List.of() : List.of(rate(growth, space)))
-              .advice(
-                  inUse < size / 2
-                      ? "most of it is empty: compact and defragment, one member after the other"
-                      : "compact, find what grows, or raise --quota-backend-bytes")
+              .advice(Advice.freeSpace(cluster) + (inUse < size / 2 ? "" : ". " + TOO_LITTLE))
               .after(Thresholds.LASTING_NANOS));
     }
     if (!nearlyFull && growth != null && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
@@ -168,7 +165,17 @@ public final class QuotaRule implements Rule {
     if (inUse / size < FRAGMENTED && inUse > WORTH_DEFRAGMENTING) {
       suspicions.add(
           Suspicion.of(member, Cause.FRAGMENTATION, Severity.INFO)
-              .text(FigureText.percent(1 - inUse / size) + " of the database file is empty")
+              .text(
+                  FigureText.percent(1 - inUse / size)
+                      + " of the "
+                      + FigureText.bytes(size)
+                      + " database file is unused")
+              .advice(
+                  "Defragment %s at a quiet time, because it serves no requests meanwhile%s: %s"
+                      .formatted(
+                          member.name(),
+                          Advice.tls(cluster),
+                          Advice.etcdctl(member, "defrag" + Advice.SLOW_COMMAND)))
               .evidence("db_bytes", size, space.sizeSource())
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .after(Thresholds.LONG_WINDOW_NANOS));
@@ -192,14 +199,16 @@ public final class QuotaRule implements Rule {
         .text(
             "the database grows by "
                 + FigureText.bytes(growth.bytesPerSecond())
-                + "/s: it reaches its quota in "
-                + FigureText.seconds(growth.secondsLeft())
-                + pace(growth))
+                + "/s, and "
+                + forecast(growth))
         .evidence("db_in_use_bytes", space.inUse(), space.inUseSource())
         .evidence("quota_bytes", space.quota(), space.quotaSource())
         .evidence(List.of(rate(growth, space)))
         .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
-        .advice("find what writes (etcd-probe top), and check whether compaction runs")
+        .advice(
+            "Check that compaction runs, and find what writes. Run on "
+                + member.name()
+                + ": `sudo etcd-probe top`")
         .after(GROWS_AFTER_NANOS);
   }
 
@@ -207,8 +216,9 @@ public final class QuotaRule implements Rule {
     return new Evidence(QuotaForecast.GROWTH_KEY, growth.bytesPerSecond(), space.inUseSource());
   }
 
-  private static String pace(QuotaForecast growth) {
-    return " at the pace of the last " + FigureText.nanos(growth.overNanos());
+  private static String forecast(QuotaForecast growth) {
+    return "will be full in %s at the rate of the last %s"
+        .formatted(FigureText.seconds(growth.secondsLeft()), FigureText.nanos(growth.overNanos()));
   }
 
   /**
@@ -221,17 +231,40 @@ public final class QuotaRule implements Rule {
     return Suspicion.of(
             space ? member(alarm, cluster) : Finding.CLUSTER, Cause.ALARM, Severity.CRITICAL)
         .text(
-            "the alarm %s is raised: %s"
+            "the %s alarm is raised%s"
                 .formatted(
                     alarm.type(),
                     space
-                        ? "the cluster refuses all writes except deletions"
-                        : "members disagree on the data"))
+                        ? " because the database reached its quota" + size(alarm, cluster)
+                        : " because the members' data differs"))
         .evidence("alarms", 1, source)
         .advice(
             space
-                ? "compact, defragment each member, then etcdctl alarm disarm"
-                : "compare etcdctl endpoint hashkv of all members; replace the one that differs");
+                ? "%s. Disarm the alarm: %s. %s"
+                    .formatted(
+                        Advice.freeSpace(cluster),
+                        Advice.etcdctl(cluster, "alarm disarm"),
+                        TOO_LITTLE)
+                : ("Compare the members%s: %s. Replace the one that differs, then disarm the alarm:"
+                        + " %s")
+                    .formatted(
+                        Advice.tls(cluster),
+                        Advice.etcdctl(cluster, "endpoint hashkv --cluster"),
+                        Advice.etcdctl(cluster, "alarm disarm")));
+  }
+
+  /** Returns the current size and quota of the member that raised the alarm; empty if unknown. */
+  private static String size(Alarm alarm, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(member -> member.id().equals(alarm.memberId()))
+        .flatMap(member -> Stream.ofNullable(Lookback.fresh(member.metrics(), cluster.nowNanos())))
+        .map(Space::of)
+        .filter(space -> Double.isFinite(space.size() + space.quota()))
+        .findFirst()
+        .map(space ->
+            " (now %s of %s)"
+                .formatted(FigureText.bytes(space.size()), FigureText.bytes(space.quota())))
+        .orElse("");
   }
 
   private static String member(Alarm alarm, ClusterWindow cluster) {

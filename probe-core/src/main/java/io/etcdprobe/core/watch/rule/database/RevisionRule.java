@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class RevisionRule implements Rule {
 
   private static final String BUMP =
-      "restore again with etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted";
+      " Or restore the snapshot again with --bump-revision 1000000000 --mark-compacted.";
 
   @Override
   public List<Suspicion> suspect(Facts facts) {
@@ -51,8 +51,8 @@ public final class RevisionRule implements Rule {
                   drop,
                   revision,
                   Severity.WARNING,
-                  "Clients that watch or cache keys keep the old data and miss new changes",
-                  "restart the clients that watch keys, or " + BUMP))
+                  "",
+                  "Restart the clients that watch keys." + BUMP))
           : List.of();
     }
     List<ApiServerKeys.Key> keys = renewedKeys(cluster, drop);
@@ -61,13 +61,11 @@ public final class RevisionRule implements Rule {
     List<ApiServerKeys.Key> unproven = keys.stream().filter(key -> !restarted(key, drop)).toList();
     String effect;
     if (!running.isEmpty() && (behind || !bumped(cluster, drop))) {
-      effect = "API servers that kept running (%s) list".formatted(names(running, facts));
+      effect = "API servers that kept running (%s) serve".formatted(names(running, facts));
     } else if (behind && keys.isEmpty()) {
-      effect = "API servers that were not restarted list";
+      effect = "API servers that were not restarted serve";
     } else if (behind && !unproven.isEmpty()) {
-      effect =
-          "Unless they were restarted since, API servers (%s) list"
-              .formatted(names(unproven, facts));
+      effect = "API servers (%s) may still serve".formatted(names(unproven, facts));
     } else {
       return List.of();
     }
@@ -76,9 +74,9 @@ public final class RevisionRule implements Rule {
             drop,
             revision,
             Severity.CRITICAL,
-            effect + " old objects from their caches",
-            "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the"
-                + " kubelets; or "
+            ", and " + effect + " stale objects",
+            "Restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the"
+                + " kubelets."
                 + BUMP));
   }
 
@@ -86,7 +84,7 @@ public final class RevisionRule implements Rule {
       RevisionDrop drop, long revision, Severity severity, String effect, String advice) {
     return Suspicion.of(Finding.CLUSTER, Cause.REVISION_WENT_BACK, severity)
         .text(
-            "the revision went back from %d to %d, as after a restore without a revision bump. %s"
+            "the revision fell from %d to %d, as after a restore%s"
                 .formatted(drop.from(), drop.to(), effect))
         .evidence("revision_before", drop.from(), "KV.Range")
         .evidence("revision", revision, "KV.Range")

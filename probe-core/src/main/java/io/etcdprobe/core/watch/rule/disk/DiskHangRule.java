@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -46,18 +47,17 @@ public final class DiskHangRule implements MemberRule {
         facts.quorum().margin() - hanging >= 0 && othersServed(member, cluster, now - nanos);
     return Suspicion.of(member, Cause.DISK_STALL, severity)
         .text(
-            "a write to its WAL has hung for "
+            "a WAL write has hung for "
                 + FigureText.nanos(nanos)
-                + (leads ? " on the leader" : led ? ", since it led" : " on a follower")
-                + ". etcd still accepts requests, so its clients wait instead of getting an error")
+                + (leads ? " on the leader" : led ? " on the previous leader" : " on a follower")
+                + ", so its clients wait instead of failing over")
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
             spare
-                ? ("stop etcd on %1$s, because clients avoid a dead member but wait for a hanging"
-                        + " one (check first: etcd-probe can-stop %1$s). Then look at its disk:"
-                        + " dmesg | tail")
-                    .formatted(member.name())
-                : Cause.WRITES_STALLED.advice(member.name()) + ". Stop no member meanwhile");
+                ? ("Check on %s whether it can be stopped: %s. If so, stop etcd so that its clients"
+                        + " fail over, and look for disk errors: `sudo dmesg | tail`")
+                    .formatted(member.name(), Advice.canStop(member.name()))
+                : "Do not stop any member now. " + Cause.WRITES_STALLED.advice(member.name()));
   }
 
   /**

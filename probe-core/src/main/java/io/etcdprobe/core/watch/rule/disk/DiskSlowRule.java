@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.stat.Binomial;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Defragmentation;
@@ -14,6 +15,7 @@ import io.etcdprobe.core.watch.fact.WalByteCounting;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.member.Buckets;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -73,7 +75,7 @@ public final class DiskSlowRule implements MemberRule {
             undisturbed(member, facts, EtcdMetric.BACKEND_COMMIT, Thresholds.WINDOW_NANOS));
     if (commits != null
         && isSlow(commits, WalSyncs.SLOW_COMMIT_SECONDS, Thresholds.SLOW_COMMIT_MEAN_SECONDS)) {
-      return slowCommits(member, cluster, commits);
+      return slowCommits(member, facts, commits);
     }
     Buckets minute = quick ? null : fsyncs(member, facts, Thresholds.LONG_WINDOW_NANOS);
     if (minute != null && surelyTooMany(minute)) {
@@ -191,37 +193,33 @@ public final class DiskSlowRule implements MemberRule {
             && cluster.otherVoters(member) == ClusterWindow.OtherVoters.SOME;
     return Suspicion.of(member, Cause.DISK_SLOW, critical ? Severity.CRITICAL : Severity.WARNING)
         .text(
-            "fdatasyncs of the WAL take "
+            "fsync takes "
                 + FigureText.seconds(events.mean())
-                + " on average, "
-                + FigureText.percent(
-                    (double) events.surelyOver(WalSyncs.SLOW_SECONDS) / events.count())
-                + " of the last "
-                + events.count()
-                + " more than 16ms"
-                + (alone ? ", those of the others " + FigureText.seconds(others) : "")
+                + " on average (limit 10ms"
+                + (alone ? ", other members " + FigureText.seconds(others) : "")
+                + ")"
                 + (critical
-                    ? ": as long as a heartbeat interval, on the leader"
-                    : beyond ? ": every write waits that long" : "")
+                    ? ", longer than the leader's heartbeat interval"
+                    : beyond ? ", and every write waits that long" : "")
                 + (beyond ? TimingText.assumed(member, cluster) : "")
                 + assumption(member, cluster, events))
+        .evidence(List.of(p99(events)))
         .evidence("mean_fsync_seconds", events.mean(), EtcdMetric.WAL_FSYNC)
         .evidence(
             "fsyncs_over_16ms", events.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
         .evidence("fsyncs", events.count(), EtcdMetric.WAL_FSYNC)
         .evidence("mean_fsync_of_others_seconds", others, EtcdMetric.WAL_FSYNC)
-        .advice(device(member, cluster) + advice(member, cluster))
+        .advice(device(member, cluster) + Advice.disk(member, facts, events.mean() >= heartbeat))
 
         // By the next evaluation.
         .after(Lookback.SECOND / 2);
   }
 
-  /** What to do. A measurement adds writes to the disk, so the member should not lead meanwhile. */
-  private static String advice(MemberWindow member, ClusterWindow cluster) {
-    return Cause.DISK_SLOW.advice(member.name())
-        + (cluster.leads(member) && cluster.otherVoters(member) != ClusterWindow.OtherVoters.NONE
-            ? ", once another member leads (etcdctl move-leader)"
-            : "");
+  /** Returns the p99 of the fsyncs that a finding covers. The member's report shows it too. */
+  private static Evidence p99(Buckets events) {
+    double seconds = Math.min(events.quantileAtMost(0.99), events.slowestAtMost());
+    return new Evidence(
+        "p99_fsync_seconds", Math.max(seconds, events.mean()), EtcdMetric.WAL_FSYNC);
   }
 
   /** The assumption about the bytes of its WAL, if they matter. */
@@ -230,8 +228,7 @@ public final class DiskSlowRule implements MemberRule {
         transfer(member, cluster, events)
             >= Thresholds.SLOW_FSYNC_MEAN_SECONDS / Thresholds.NEGLIGIBLE_FACTOR;
     return counts && WalByteCounting.of(member) == WalByteCounting.UNKNOWN
-        ? "; its version is unknown, so its WAL's bytes are assumed to be counted twice, as before"
-            + " 3.6"
+        ? " (assuming etcd before 3.6)"
         : "";
   }
 
@@ -258,7 +255,7 @@ public final class DiskSlowRule implements MemberRule {
     }
     boolean writesSlow = write != null && write >= SLOW_DEVICE_NANOS;
     boolean flushesSlow = flush != null && flush >= SLOW_DEVICE_NANOS;
-    return "the device %s%s%s%s on average%s; "
+    return "Device %s%s%s%s on average%s. "
         .formatted(
             after.name(),
             write == null ? "" : " writes in " + FigureText.nanos(write),
@@ -271,15 +268,14 @@ public final class DiskSlowRule implements MemberRule {
       boolean writes, boolean writesSlow, boolean flushes, boolean flushesSlow) {
     if (writesSlow) {
       return flushes && !flushesSlow
-          ? ", so only its writes are slow or held up (by a hypervisor or a limit of the volume),"
-              + " not its flushes"
-          : ", so it is the device";
+          ? ", so a hypervisor or a volume limit may throttle its writes"
+          : ", so the device is slow";
     }
     if (flushesSlow) {
-      return writes ? ", so it is the device's flush" : ", so it is the device";
+      return writes ? ", so its flushes are slow" : ", so the device is slow";
     }
     // If one of the two is unknown, the other being quick does not clear the device.
-    return writes && flushes ? ", so the cause is above the device" : "";
+    return writes && flushes ? ", so the delay is above it, such as in the file system" : "";
   }
 
   /** The mean of the operations between the readings; null if unavailable or without operations. */
@@ -300,37 +296,38 @@ public final class DiskSlowRule implements MemberRule {
   private static Suspicion slowProbe(MemberWindow member, LatencyProfile syncs) {
     return Suspicion.of(member, Cause.DISK_SLOW, Severity.INFO)
         .text(
-            "the p99 of the probe's fdatasyncs on its volume is "
+            "fsync p99 of etcd-probe's test writes is "
                 + FigureText.nanos(syncs.quantileNanos(0.99))
-                + " in the last five minutes, over etcd's recommended 10ms")
+                + " over the last 5m (limit 10ms)")
         .evidence("probe_fsync_p99_seconds", syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
         .evidence("probe_samples", syncs.count(), "etcd-probe")
-        .advice("no harm yet; watch whether it grows")
+        .advice("No action is needed yet. Watch whether it gets worse.")
         .after(Thresholds.SUSTAINED_NANOS);
   }
 
-  private static Suspicion slowCommits(
-      MemberWindow member, ClusterWindow cluster, Buckets commits) {
+  private static Suspicion slowCommits(MemberWindow member, Facts facts, Buckets commits) {
     return Suspicion.of(member, Cause.DISK_SLOW, Severity.WARNING)
         .text(
-            "commits of the database take "
+            "database commits take "
                 + FigureText.seconds(commits.mean())
-                + " on average: reads and applies wait for them")
+                + " on average (limit 25ms), which delays reads and writes")
         .evidence("mean_commit_seconds", commits.mean(), EtcdMetric.BACKEND_COMMIT)
         .evidence("commits", commits.count(), EtcdMetric.BACKEND_COMMIT)
-        .advice(advice(member, cluster))
+        .advice(Advice.disk(member, facts, false))
         .after(Thresholds.CONFIRM_NANOS);
   }
 
   private static Suspicion slowTail(MemberWindow member, Buckets minute) {
     return Suspicion.of(member, Cause.DISK_SLOW, Severity.INFO)
         .text(
-            "more than 1% of the WAL's fdatasyncs took over 16ms in the last minute; etcd"
-                + " recommends a p99 under 10ms")
+            "fsync p99 is "
+                + FigureText.seconds(p99(minute).value())
+                + " over the last minute (limit 10ms)")
+        .evidence(List.of(p99(minute)))
         .evidence(
             "fsyncs_over_16ms", minute.surelyOver(WalSyncs.SLOW_SECONDS), EtcdMetric.WAL_FSYNC)
         .evidence("fsyncs", minute.count(), EtcdMetric.WAL_FSYNC)
-        .advice("no harm yet; watch whether it grows")
+        .advice("No action is needed yet. Watch whether it gets worse.")
         .after(Thresholds.SUSTAINED_NANOS);
   }
 }

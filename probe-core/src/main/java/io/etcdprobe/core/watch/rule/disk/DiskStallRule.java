@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.fact.SharedStalls;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.TimingText;
 import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -21,7 +22,6 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -145,33 +145,34 @@ public final class DiskStallRule implements MemberRule {
             .text(
                 what(byProbe, hangs)
                     + FigureText.seconds(longest)
-                    + (hangs ? " and still does" : "")
-                    + (lateStalls > 1 ? ", and " + (lateStalls - 1) + " more were beyond 2H" : "")
-                    + (leads ? " on the leader: " : led ? " while it led: " : " on a follower: ")
+                    + (leads
+                        ? " on the leader, "
+                        : led ? " on the previous leader, " : " on a follower, ")
                     + scale.meaning(stalls)
-                    + (rhythm.isEmpty() ? "" : "; " + rhythm)
+                    + (!rhythm.isEmpty()
+                        ? ", and " + rhythm
+                        : lateStalls > 1 ? ", with " + lateStalls + " stalls in 20s" : "")
                     + TimingText.assumed(member, cluster))
             .evidence(
                 "longest_fsync_seconds", longest, byProbe ? "etcd-probe" : EtcdMetric.WAL_FSYNC)
-            .evidence("stalls_beyond_2h", lateStalls, EtcdMetric.WAL_FSYNC)
-            .evidence("leadership_at_risk_seconds", scale.riskSeconds(), "(E-1)H")
+            .evidence("stalls", lateStalls, EtcdMetric.WAL_FSYNC)
+            .evidence(
+                "leadership_at_risk_seconds",
+                scale.riskSeconds(),
+                "election timeout minus one heartbeat interval")
             .evidence("late_heartbeats", failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
             .advice(
-                (leads && cluster.otherVoters(member) != ClusterWindow.OtherVoters.NONE
-                        ? "move the leadership away first (etcdctl move-leader); "
-                        : "")
-                    + Cause.DISK_STALL.advice(member.name()));
+                Advice.disk(
+                    member, facts, lateStalls >= Thresholds.MANY_EVENTS && scale.risky(longest)));
     // etcd's histogram alone is no direct evidence, because it also counts waits for a CPU.
     return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
   }
 
   private static String what(boolean byProbe, boolean hangs) {
     if (hangs) {
-      return "a small write of the probe on its volume has hung for ";
+      return "a test write to its disk has hung for ";
     }
-    return byProbe
-        ? "a small write of the probe on its volume took "
-        : "an fdatasync of the WAL took about ";
+    return byProbe ? "a test write to its disk took " : "fsync took ";
   }
 
   /** The period of its stalls and the time of the next one; empty if they are not periodic. */
@@ -183,12 +184,12 @@ public final class DiskStallRule implements MemberRule {
     }
     long longest = member.stalls().stream().mapToLong(WalStall::nanos).max().orElse(0);
     Instant next = cluster.now().plusNanos(found.nextNanos() - cluster.nowNanos());
-    return "stalls of up to %s come every %s (%s so far), the next at about %s"
+    return "stalls of up to %s repeat every %s (%s so far, next at about %s)"
         .formatted(
             FigureText.nanos(longest),
             FigureText.nanos(found.periodNanos()),
             found.count(),
-            next.truncatedTo(ChronoUnit.SECONDS));
+            FigureText.time(next));
   }
 
   private static Suspicion periodic(MemberWindow member, String rhythm) {
@@ -198,7 +199,8 @@ public final class DiskStallRule implements MemberRule {
         .evidence("longest_fsync_seconds", longest / 1e9, EtcdMetric.WAL_FSYNC)
         .evidence("stalls", member.stalls().size(), EtcdMetric.WAL_FSYNC)
         .advice(
-            "check for scheduled jobs on the host or its storage: backups, scrubs, snapshots, log"
-                + " rotation, other tenants");
+            "Look for a scheduled job on "
+                + member.name()
+                + " or its storage, such as a backup or log rotation: `systemctl list-timers`");
   }
 }

@@ -29,7 +29,7 @@ public final class DurabilityRule implements MemberRule {
       String source = member.local().start() == null ? "/debug/vars" : "/proc";
       return suspicion(member, cluster, "it runs with --unsafe-no-fsync", source);
     }
-    String seen = "it commits writes without any fdatasync of its WAL, as with --unsafe-no-fsync";
+    String seen = "it commits writes without fsync, as with --unsafe-no-fsync";
     return facts.of(member).unsafe()
         ? suspicion(member, cluster, seen, EtcdMetric.WAL_FSYNC)
         : null;
@@ -43,10 +43,7 @@ public final class DurabilityRule implements MemberRule {
   private static Suspicion suspicion(
       MemberWindow member, ClusterWindow cluster, String what, String source) {
     return Suspicion.of(member, Cause.NOT_DURABLE, Severity.WARNING)
-        .text(
-            what
-                + ": confirmed writes are not on its disk and are lost when its machine fails; its"
-                + " fdatasync and commit times do not describe its disk")
+        .text(what + ", so a power failure loses confirmed writes")
         .evidence("unsafe_no_fsync", 1, source)
         .evidence("committed_writes", committed(member, cluster), EtcdMetric.PROPOSALS_COMMITTED);
   }

@@ -81,9 +81,9 @@ final class SavedSnapshots {
     double bytes = metrics == null ? 0 : metrics.value(EtcdMetric.DB_SIZE);
     return Suspicion.of(member.name(), Cause.MAINTENANCE, effect.severity())
         .text(
-            "its disk is slow since a client took a snapshot of the database"
+            "since a client saved a snapshot"
                 + (bytes > 0 ? " (" + FigureText.bytes(bytes) + ")" : "")
-                + ", as etcdctl snapshot save does: "
+                + ", "
                 + effect.text())
         .evidence(effect.evidence())
         .evidence(List.of(new Evidence("db_bytes", bytes, EtcdMetric.DB_SIZE)))

@@ -15,8 +15,6 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -79,8 +77,7 @@ public final class SharedStallRule implements Rule {
   private static Suspicion suspicion(
       SharedStalls shared, SharedStalls.Meeting meeting, Severity severity, ClusterWindow cluster) {
     long middle = meeting.fromNanos() / 2 + meeting.toNanos() / 2;
-    Instant when =
-        cluster.now().plusNanos(middle - cluster.nowNanos()).truncatedTo(ChronoUnit.SECONDS);
+    String when = FigureText.time(cluster.instantAt(middle));
     String names =
         meeting.shares().stream()
             .sorted(Comparator.comparing(share -> share.member().name()))
@@ -95,24 +92,23 @@ public final class SharedStallRule implements Rule {
                 (all
                         ? "all members"
                         : meeting.shares().size() + " of " + cluster.voters() + " members")
-                    + " stalled at the same moment, at about "
+                    + " stalled at about "
                     + when
                     + " ("
                     + names
                     + ")"
-                    + (shared.all() > 1 ? ", and " + times(shared.all() - 1) + " before" : "")
+                    + (shared.all() > 1 ? " and " + times(shared.all() - 1) + " before" : "")
                     + (compacting
-                        ? ": they compacted their databases then"
-                        : ": they share a host, storage or power"))
+                        ? ", during a compaction"
+                        : ", so they may share a host or storage"))
             .evidence("members_stalled", meeting.shares().size(), EtcdMetric.WAL_FSYNC)
             .evidence("longest_fsync_seconds", meeting.longestNanos() / 1e9, EtcdMetric.WAL_FSYNC)
             .evidence("shared_stalls", shared.all(), EtcdMetric.WAL_FSYNC)
             .evidence("expected_by_chance", shared.byChance(), EtcdMetric.WAL_FSYNC);
     return compacting
         ? suspicion.advice(
-            "measure the disks at a quiet hour with etcd-probe disk --no-burst; a compaction does"
-                + " less at once if it comes more often (kube-apiserver"
-                + " --etcd-compaction-interval)")
+            "Compact more often (kube-apiserver --etcd-compaction-interval), and measure each"
+                + " member's disk at a quiet time: `sudo etcd-probe disk --no-burst`")
         : suspicion;
   }
 

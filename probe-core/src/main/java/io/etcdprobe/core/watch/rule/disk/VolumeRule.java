@@ -89,10 +89,11 @@ public final class VolumeRule implements MemberRule {
     String free = FigureText.bytes(volume.freeBytes());
     if (volume.readOnly()) {
       return suspicion(member, volume, Severity.CRITICAL)
-          .text(name + " is read-only: etcd ends itself at its next write")
+          .text(name + " is read-only, so etcd will exit at its next write")
           .advice(
-              "check the kernel's log for I/O errors (dmesg); check the file system before it is"
-                  + " mounted read-write again");
+              "Look for I/O errors on "
+                  + member.name()
+                  + ": `sudo dmesg --level err`. Check the file system before you remount it.");
     }
     Long inodes = volume.freeInodes();
     boolean fewInodes = inodes != null && inodes < Thresholds.FEW_INODES;
@@ -106,27 +107,27 @@ public final class VolumeRule implements MemberRule {
                       fewInodes ? " and " + inodes + " inodes" : "",
                       onlyDatabase
                           ? "and etcd exits when it cannot write to the database"
-                          : "too little for the next WAL segments of 64 MB: etcd ends itself when"
-                              + " it cannot create one"))
-          .advice(
-              "free some space at once, not in etcd's own directory; move other data off the"
-                  + " volume");
+                          : "and etcd exits when it cannot create a 64 MB WAL segment"));
     }
     Double seconds = secondsUntilFull(member, role, volume, cluster);
     if (seconds != null && seconds < QuotaForecast.HORIZON_SECONDS) {
       return suspicion(member, volume, Severity.WARNING)
           .text(
               name
-                  + " fills up: at the pace of the last minutes it is full in "
-                  + FigureText.seconds(seconds))
-          .advice("find what else grows on it: logs, images, backups");
+                  + " will be full in "
+                  + FigureText.seconds(seconds)
+                  + " at the rate of the last 3m")
+          .advice(
+              "Find what else grows on that volume of "
+                  + member.name()
+                  + ", such as logs, images or backups. To see the volumes: `df -h`");
     }
     double part = (double) volume.freeBytes() / volume.sizeBytes();
     return volume.freeBytes() >= LITTLE * volume.sizeBytes()
             || volume.freeBytes() >= Thresholds.PLENTY_BYTES
         ? null
         : suspicion(member, volume, Severity.WARNING)
-            .text("%s has %s free, %s of it".formatted(name, free, FigureText.percent(part)));
+            .text("%s has only %s free (%s)".formatted(name, free, FigureText.percent(part)));
   }
 
   /** Time until the volume is full at the growth of the last minutes; null if it does not fill. */

@@ -277,12 +277,12 @@ public final class NetworkRule implements Rule {
     boolean usual = cause == Cause.NETWORK_SLOW && usual(seen, leader, median - alone, cluster);
     String what =
         cause == Cause.NETWORK_SLOW
-            ? "reads that need its peers take "
+            ? "quorum reads take "
                 + FigureText.nanos(median)
-                + ", reads that do not "
+                + " and local reads "
                 + FigureText.nanos(alone)
                 + (usual
-                    ? ", as in all of the last "
+                    ? " throughout the last "
                         + FigureText.nanos(
                             cluster.nowNanos()
                                 - seen.canary().linearizable().getFirst().startNanos())
@@ -290,21 +290,21 @@ public final class NetworkRule implements Rule {
                 + (!disksSeen
                     ? ""
                     : usual
-                        ? ": the members are far apart, or the network was slow before"
-                        : "; neither disks nor processors explain it")
+                        ? ", so the members may be far apart"
+                        : ", and neither disk nor CPU explains it")
                 + TimingText.assumed(seen, cluster)
-            : "some requests that need its peers take up to "
+            : "some quorum requests take up to "
                 + FigureText.nanos(slowest)
-                + " and most do not"
-                + (disksSeen ? ": messages get lost and are sent again" : "");
+                + " while most are fast"
+                + (disksSeen ? ", which points to retransmissions" : "");
     return Suspicion.of(
             suspect,
             disksSeen ? cause : Cause.SLOW_REQUESTS,
             usual ? Severity.INFO : Severity.WARNING)
         .text(
             what
-                + (suspect.is(seen) ? "" : " (measured through " + seen.name() + " and the others)")
-                + (disksSeen ? "" : "; " + unseen(cluster)))
+                + (suspect.is(seen) ? "" : " (measured through " + seen.name() + ")")
+                + (disksSeen ? "" : ", and " + unseen(cluster)))
         .evidence("median_linearizable_read_seconds", median / 1e9, "KV.Range")
         .evidence("slowest_linearizable_read_seconds", slowest / 1e9, "KV.Range")
         .evidence("median_serializable_read_seconds", alone / 1e9, "KV.Range")
@@ -331,7 +331,6 @@ public final class NetworkRule implements Rule {
 
   private static String unseen(ClusterWindow cluster) {
     List<String> names = cluster.disksUnseen().stream().map(MemberWindow::name).sorted().toList();
-    return (names.isEmpty() ? "the disks" : "the disks of " + String.join(", ", names))
-        + " are not seen, so it may be a disk that stalls or the network";
+    return "disk metrics are missing" + (names.isEmpty() ? "" : " for " + String.join(", ", names));
   }
 }

@@ -119,16 +119,15 @@ public final class PathRule implements Rule {
     }
     long unacknowledged = faulty.path().unacknowledgedNanos();
     if (unacknowledged != Long.MAX_VALUE) {
-      since.add("no acknowledgement for " + FigureText.nanos(unacknowledged));
+      since.add("no ACK for " + FigureText.nanos(unacknowledged));
       suspicion = suspicion.evidence("peer_unacknowledged_seconds", unacknowledged / 1e9, SOCKETS);
     }
     if (since.isEmpty()) {
-      since.add("no connection is left, and requests for new ones are not answered");
+      since.add("new connections time out");
     }
     return suspicion
         .text(
-            ("the kernel of %s gets nothing back from %s: %s; the path is cut or the other host is"
-                    + " down")
+            "%s gets nothing back from %s (%s), so the link or the host is down"
                 .formatted(faulty.from, faulty.to, String.join(", ", since)))
         .evidence("peer_timeouts_in_a_row", timeouts(faulty.path().stuck(1)), SOCKETS);
   }
@@ -141,26 +140,17 @@ public final class PathRule implements Rule {
     return faulty
         .suspicion(Cause.NETWORK_MTU)
         .text(
-            ("large packets from %s to %s vanish: a segment of up to %s bytes (a packet of %s) was"
-                    + " sent again %s times without an acknowledgement and holds up %s, while small"
-                    + " ones pass with a round trip of %s")
-                .formatted(
-                    faulty.from,
-                    faulty.to,
-                    segment,
-                    mtu,
-                    timeouts(stuck),
-                    FigureText.bytes(queued),
-                    FigureText.nanos(faulty.path().roundTripNanos())))
+            ("%s-byte packets from %s to %s are lost (%s retransmissions, %s queued), while small"
+                    + " ones pass")
+                .formatted(mtu, faulty.from, faulty.to, timeouts(stuck), FigureText.bytes(queued)))
         .evidence("peer_timeouts_in_a_row", timeouts(stuck), SOCKETS)
         .evidence("peer_queued_bytes", queued, SOCKETS)
         .evidence("peer_segment_bytes", segment, SOCKETS)
         .evidence("peer_path_mtu_bytes", mtu, SOCKETS)
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .advice(
-            ("on the host of %s, 'sysctl -w net.ipv4.tcp_mtu_probing=1' lets the kernel find a size"
-                 + " that passes, also for what hangs now; then give the interfaces the path's MTU"
-                 + " (etcd-probe preflight finds it)")
+            ("As a workaround, run on %s: `sudo sysctl -w net.ipv4.tcp_mtu_probing=1`. Then lower"
+                    + " the MTU of the interfaces to that of the network path.")
                 .formatted(faulty.from))
         .after(Thresholds.LASTING_NANOS);
   }
@@ -169,9 +159,8 @@ public final class PathRule implements Rule {
     return faulty
         .suspicion(Cause.CPU_STARVED)
         .text(
-            ("the host of %s acknowledges all that %s sends, but its etcd has sent nothing for %s,"
-                 + " not even the periodic messages of its streams: the process is paused, the path"
-                 + " is healthy")
+            ("etcd on %s has sent nothing to %s for %s while its host still responds, so the"
+                    + " process is paused")
                 .formatted(faulty.to, faulty.from, FigureText.nanos(faulty.path().silentNanos())))
         .evidence("peer_silent_seconds", faulty.path().silentNanos() / 1e9, SOCKETS)
         .evidence("peer_unacknowledged_seconds", faulty.path().unacknowledgedNanos() / 1e9, SOCKETS)
@@ -182,15 +171,15 @@ public final class PathRule implements Rule {
     return faulty
         .suspicion(Cause.NETWORK_LOSS)
         .text(
-            ("requests of %s for new connections to %s get no answer, while the connections that"
-                    + " exist go on: a full table of connections (conntrack) or a firewall on the"
-                    + " path")
+            ("new connections from %s to %s time out while open ones work, which points to"
+                    + " conntrack or a firewall")
                 .formatted(faulty.from, faulty.to))
         .evidence("peer_unanswered_dials", faulty.state.unansweredDials(), SOCKETS)
         .evidence("peer_silent_seconds", faulty.path().silentNanos() / 1e9, SOCKETS)
         .advice(
-            "compare nf_conntrack_count with nf_conntrack_max on both hosts and on what is between"
-                + " them; check the firewall's rules for the peer port")
+            "Check the firewall rules for the peer port, and whether the conntrack table is full on"
+                + " either host: `sysctl net.netfilter.nf_conntrack_count"
+                + " net.netfilter.nf_conntrack_max`")
         .after(Thresholds.CONFIRM_NANOS);
   }
 
@@ -211,8 +200,7 @@ public final class PathRule implements Rule {
     return faulty
         .suspicion(Cause.NETWORK_SLOW)
         .text(
-            ("a round trip from %s to %s takes %s by the kernel's account, as long as a heartbeat"
-                    + " interval%s")
+            "the round trip from %s to %s takes %s, at least one heartbeat interval%s"
                 .formatted(
                     faulty.from,
                     faulty.to,
@@ -220,8 +208,9 @@ public final class PathRule implements Rule {
                     assumed))
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .advice(
-            "find what fills the path (a snapshot, a backup, a slow link); if it cannot be shorter,"
-                + " give the cluster a longer heartbeat interval and election timeout")
+            "Look for traffic that fills the link, such as a snapshot or a backup. If the link"
+                + " cannot be faster, raise --heartbeat-interval and --election-timeout on all"
+                + " members.")
         .after(Thresholds.LASTING_NANOS);
   }
 

@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -49,6 +50,11 @@ public final class PeerLinkRule implements Rule {
             .text(
                 "%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
             .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES)
+            .advice(
+                ("Do not stop %s until the link is back. Check the firewalls and routes between the"
+                        + " followers' peer URLs%s: %s")
+                    .formatted(
+                        leader.name(), Advice.tls(cluster), Advice.etcdctl(leader, "member list")))
             .after(Thresholds.CONFIRM_NANOS));
   }
 

@@ -103,14 +103,14 @@ public final class RoundTripRule implements Rule {
                       ? Severity.WARNING
                       : Severity.INFO)
               .text(
-                  ("etcd's own figure for the round trip to its peers is %s, as long as a heartbeat"
-                       + " interval; it counts handshakes too, so the true round trip is at least"
-                       + " half of it%s")
+                  ("etcd reports a peer round trip of %s including handshakes, at least one"
+                          + " heartbeat interval%s")
                       .formatted(FigureText.seconds(seconds), assumed(name, cluster)))
               .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
               .advice(
-                  "measure the round trip between the members (ping, mtr); if it cannot be shorter,"
-                      + " give the cluster a longer heartbeat interval and election timeout")
+                  "Measure the real round trip on a member's node: `sudo etcd-probe watch`. If the"
+                      + " link cannot be faster, raise --heartbeat-interval and --election-timeout"
+                      + " on all members.")
               .after(Thresholds.LASTING_NANOS));
     }
     return suspicions;

@@ -33,7 +33,7 @@ public final class ClientLoadRule implements MemberRule {
     boolean severe = load.lateNanos() >= facts.window().timing(member).heartbeatNanos();
     return Suspicion.of(member, Cause.CLIENT_LOAD, severe ? Severity.WARNING : Severity.INFO)
         .text(
-            "reads of one key are "
+            "single-key reads are "
                 + FigureText.nanos(load.lateNanos())
                 + " late, while "
                 + load.text())

@@ -117,7 +117,7 @@ public final class ClockRule implements Rule {
             "its clock is at least "
                 + FigureText.seconds(Math.abs(apart))
                 + (apart > 0 ? " ahead of" : " behind")
-                + " the others'")
+                + " the other members")
         .evidence("clock_difference_seconds", apart, "HTTP Date header")
         .after(Thresholds.SUSTAINED_NANOS);
   }
@@ -127,10 +127,11 @@ public final class ClockRule implements Rule {
         .text(
             "the clock of etcd-probe's machine jumped %s by %s%s"
                 .formatted(
-                    nanos > 0 ? "forwards" : "back",
+                    nanos > 0 ? "forward" : "back",
                     FigureText.nanos(Math.abs((double) nanos)),
                     nanos > 0 ? ", or the machine was suspended" : ""))
         .evidence("clock_step_seconds", nanos / 1e9, "clock_gettime")
-        .advice("check the time service of etcd-probe's machine (chrony, systemd-timesyncd)");
+        .advice(
+            "Check the time synchronization on the machine that runs etcd-probe: `timedatectl`");
   }
 }

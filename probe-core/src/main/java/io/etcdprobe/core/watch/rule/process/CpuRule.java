@@ -51,10 +51,10 @@ public final class CpuRule implements MemberRule {
             led || facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
             (Lookback.failures(member.raft()) > 1
-                    ? "it accepts connections and has answered nothing for %s: the process is"
-                        + " paused or gets no processor"
-                    : "it has answered nothing for %s, though its connections are open: the process"
-                        + " is paused or gets no processor, or its host has just gone")
+                    ? "no response for %s although it accepts connections, so etcd is paused or"
+                        + " gets no CPU"
+                    : "no response for %s on open connections, so etcd is paused, gets no CPU, or"
+                        + " its host just went down")
                 .formatted(FigureText.nanos(since)))
         .evidence("silent_seconds", since / 1e9, "/debug/vars");
   }
@@ -62,9 +62,9 @@ public final class CpuRule implements MemberRule {
   private static Suspicion starved(MemberWindow member, long late) {
     return Suspicion.of(member, Cause.CPU_STARVED, Severity.WARNING)
         .text(
-            "answers that need no disk come "
+            "responses that need no disk are "
                 + FigureText.nanos(late)
-                + " too late, and the other members' answers do not: it lacks processor time")
+                + " late on this member only, so it is short of CPU")
         .evidence("median_lateness_seconds", late / 1e9, "/debug/vars")
         .after(Thresholds.CONFIRM_NANOS);
   }
@@ -73,12 +73,12 @@ public final class CpuRule implements MemberRule {
     boolean often = late >= Thresholds.MANY_EVENTS;
     return Suspicion.of(member, Cause.CPU_STARVED, often ? Severity.WARNING : Severity.INFO)
         .text(
-            "answers that need no disk came late %s times in a few seconds%s"
+            "responses that need no disk were late %s times in a few seconds%s"
                 .formatted(
                     late,
                     often
-                        ? ", and the other members' answers did not: it lacks processor time"
-                        : ": an apparently slow disk may be its processor"))
+                        ? " on this member only, so it is short of CPU"
+                        : ", so it may be short of CPU"))
         .evidence("late_answers", late, "/debug/vars");
   }
 }

@@ -28,28 +28,32 @@ public final class HostRule implements MemberRule {
     if (stolen >= Thresholds.STEAL_RATIO) {
       return suspicion(member, Severity.WARNING)
           .text(
-              "the hypervisor takes %s of its machine's processor time away"
+              "CPU steal is %s, so the hypervisor gives that time to other guests"
                   .formatted(FigureText.percent(stolen)))
           .evidence("cpu_stolen_ratio", stolen, "/proc/stat")
           .advice(
-              "move the machine to a host that is not overcommitted, or buy processors of its own");
+              "Move "
+                  + member.name()
+                  + " to a host that is not overcommitted, or give it dedicated CPUs.");
     }
     double memory = ratio(member, cluster, host -> host.pressure().memoryNanos(), false);
     if (memory >= Thresholds.MEMORY_PRESSURE_RATIO) {
       return suspicion(member, Severity.WARNING)
           .text(
-              ("tasks of its machine wait for memory in %s of the time: etcd stalls if it is one of"
-                      + " them")
+              "tasks on its node wait for memory %s of the time, which can stall etcd"
                   .formatted(FigureText.percent(memory)))
           .evidence("memory_pressure_ratio", memory, "/proc/pressure/memory")
-          .advice("find what uses the memory; etcd's database should stay in memory");
+          .advice(
+              "Find what uses the memory on "
+                  + member.name()
+                  + ": `ps -eo rss,pid,comm --sort=-rss | head`");
     }
     double cpu = ratio(member, cluster, host -> host.pressure().cpuNanos(), false);
     return cpu < Thresholds.CPU_PRESSURE_RATIO
         ? null
         : suspicion(member, Severity.INFO)
             .text(
-                "some task of its machine waits for a processor in %s of the time"
+                "tasks on its node wait for a CPU %s of the time"
                     .formatted(FigureText.percent(cpu)))
             .evidence("cpu_pressure_ratio", cpu, "/proc/pressure/cpu")
             .under(facts.of(member).ownLoad());

@@ -164,15 +164,15 @@ public final class LoadRule implements Rule {
     suspicions.add(
         Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
             .text(
-                "%s of the requests that it finished in the last 20s failed (%s of %s)"
+                "%s of its requests failed in the last 20s (%s of %s)"
                     .formatted(
                         FigureText.percent(failed / all), Math.round(failed), Math.round(all)))
             .evidence("requests_failed", failed, EtcdMetric.HANDLED)
             .evidence("requests", all, EtcdMetric.HANDLED)
             .advice(
-                ("see the members' other findings; if there are none, check the clients' requests"
-                        + " (its log and grpc_code of %s)")
-                    .formatted(EtcdMetric.HANDLED))
+                ("Fix any other findings first. Then look for the errors in the log of %s, and see"
+                        + " what the clients send: `sudo etcd-probe top`")
+                    .formatted(member.name()))
             .after(Thresholds.SUSTAINED_NANOS));
   }
 }

@@ -42,9 +42,8 @@ public final class OpenFilesRule implements MemberRule {
     return Suspicion.of(
             member, Cause.OPEN_FILES, open >= connections ? Severity.CRITICAL : Severity.WARNING)
         .text(
-            ("it has %s files and connections open, and stops accepting clients at %s connections"
-                    + " (its limit of %s, minus %s that etcd reserves)")
-                .formatted(Math.round(open), Math.round(connections), Math.round(limit), RESERVED))
+            "it has %s files and connections open, and stops accepting clients at %s (limit %s)"
+                .formatted(Math.round(open), Math.round(connections), Math.round(limit)))
         .evidence("open_descriptors", open, EtcdMetric.DESCRIPTORS)
         .evidence("descriptor_limit", limit, EtcdMetric.DESCRIPTOR_LIMIT)
         .asMeasured()

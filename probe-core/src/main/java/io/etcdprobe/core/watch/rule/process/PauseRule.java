@@ -83,17 +83,25 @@ public final class PauseRule implements MemberRule {
         .evidence("late_heartbeats", late, EtcdMetric.HEARTBEAT_SEND_FAILURES)
         .evidence(
             "longest_fsync_seconds", facts.of(member).longestFsyncSeconds(), EtcdMetric.WAL_FSYNC)
-        .evidence("leadership_at_risk_seconds", scale.riskSeconds(), "(E-1)H")
+        .evidence(
+            "leadership_at_risk_seconds",
+            scale.riskSeconds(),
+            "election timeout minus one heartbeat interval")
         .text(
-            (longest == null ? heartbeats(late, member, facts) : paused(longest, pauses, late))
-                + (leads ? ", on the leader: " : led ? ", while it led: " : ", on a follower: ")
-                + scale.meaning(stalls)
-                + (doubtful ? "; its disk is not seen, and it may have waited for that" : "")
+            (longest == null
+                    ? heartbeats(late, member, facts)
+                    : paused(longest)
+                        + (leads
+                            ? " on the leader, "
+                            : led ? " on the previous leader, " : " on a follower, ")
+                        + scale.meaning(stalls)
+                        + (stalls.count() > 1 ? ", with " + stalls.count() + " delays in 20s" : ""))
+                + (doubtful ? ", possibly by its disk (no disk metrics)" : "")
                 + TimingText.assumed(member, cluster))
         .under(load != null && load.slow() ? load : null);
   }
 
-  private static String paused(Pause longest, List<Pause> pauses, int late) {
+  private static String paused(Pause longest) {
     long atLeast = longest.atLeastNanos();
     String least = FigureText.nanos(atLeast);
     String most = FigureText.nanos(longest.atMostNanos());
@@ -101,16 +109,13 @@ public final class PauseRule implements MemberRule {
         longest.atMostNanos() >= 2 * atLeast
             ? "at least " + least
             : least.equals(most) ? least : least + " to " + most;
-    String more = pauses.size() > 1 ? ", and " + (pauses.size() - 1) + " more beyond 2H" : "";
-    String heartbeats =
-        late > pauses.size() ? ", and heartbeats were late " + late + " times in 20s" : "";
-    return "the process was paused for " + length + " and answered nothing" + more + heartbeats;
+    return "etcd was paused for " + length;
   }
 
   private static String heartbeats(int late, MemberWindow member, Facts facts) {
     double longest = facts.of(member).longestFsyncSeconds();
-    return ("it sent heartbeats late %s in 20s, though no fdatasync of its WAL took longer than %s"
-            + " (the loop waits for a processor, a write or its log, not for the disk's sync)")
+    return ("the leader sent heartbeats late %s in 20s with no fsync over %s, so it waits for a"
+            + " CPU, a write or its log")
         .formatted(late == 1 ? "once" : late + " times", FigureText.seconds(longest));
   }
 

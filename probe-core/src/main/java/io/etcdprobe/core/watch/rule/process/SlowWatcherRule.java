@@ -48,12 +48,15 @@ public final class SlowWatcherRule implements MemberRule {
             .evidence("watchers", all, EtcdMetric.WATCHERS)
             .evidence("pending_events", pending, EtcdMetric.PENDING_EVENTS)
             .after(Thresholds.SUSTAINED_NANOS);
-    String text = "%s of its %s watchers stay behind".formatted(Math.round(slow), Math.round(all));
+    String text = "%s of its %s watchers are behind".formatted(Math.round(slow), Math.round(all));
     return pending >= QUEUE_LENGTH
-        ? suspicion.text(text + ", and " + Math.round(pending) + " events wait to be sent")
+        ? suspicion.text(text + ", and " + Math.round(pending) + " events are waiting to be sent")
         : suspicion
             .text(text + ", more than etcd catches up in one round (" + PER_ROUND + ")")
-            .advice("see how many watches the clients open with etcd-probe top");
+            .advice(
+                "See how many watches the clients open. Run on "
+                    + member.name()
+                    + ": `sudo etcd-probe top`");
   }
 
   private static boolean behind(MetricsReading metrics) {

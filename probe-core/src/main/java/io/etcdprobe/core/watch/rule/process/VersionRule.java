@@ -41,13 +41,13 @@ public final class VersionRule implements MemberRule {
         .text(
             revokesLeases(status.version())
                 ? version
-                    + " revokes leases after it lost the leadership in a disk stall"
+                    + " can revoke live leases when a disk stall costs it the leadership"
                     + (stalls ? ", and it has such stalls" : "")
                 : "an upgrade from " + version + " to 3.6 can bring removed members back or fail")
         .advice(
             breaksUpgradeTo36(status.version())
-                ? "update all members to 3.5.26 or later, and only then to 3.6"
-                : "update to 3.4.31 or later");
+                ? "Update all members to 3.5.26 or later before you upgrade to 3.6."
+                : "Update all members to 3.4.31 or later.");
   }
 
   /** Whether a version has the defect. */

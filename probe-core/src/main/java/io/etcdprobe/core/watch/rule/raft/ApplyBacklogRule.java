@@ -43,7 +43,7 @@ public final class ApplyBacklogRule implements MemberRule {
     return Suspicion.of(
             member, Cause.APPLY_BACKLOG, least > LIMIT ? Severity.CRITICAL : Severity.WARNING)
         .text(
-            ("%s committed entries wait to be applied, and above %s it refuses writes with"
+            ("%s committed entries are waiting to be applied, and above %s it rejects writes with"
                     + " \"too many requests\"")
                 .formatted(Math.round(backlog), LIMIT))
         .evidence("unapplied_entries", backlog, EtcdMetric.PROPOSALS_APPLIED)

@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MemberInfo;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -120,13 +121,19 @@ public final class AvailabilityRule implements Rule {
             Cause.MEMBER_DOWN,
             facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
-            "it has not answered for %s (%s); %s"
+            "no response for %s (%s), and %s"
                 .formatted(
                     FigureText.nanos(since),
-                    error.text(),
+                    reason(member, error),
                     answered
                         ? quorum.text()
-                        : "no member answers, so it may also be the network of etcd-probe"))
+                        : "no other member responds, so check this machine's network too"))
+        .advice(
+            error.kind() == ReadError.Kind.REFUSED
+                ? Advice.readLog(member.name(), facts)
+                : ("Check that the node of %s is up and reachable. Then run there: `sudo etcd-probe"
+                        + " check`")
+                    .formatted(member.name()))
         .evidence("silent_seconds", since / 1e9, "/debug/vars")
         .evidence("members_answering", quorum.serving(), "/debug/vars");
   }
@@ -137,26 +144,25 @@ public final class AvailabilityRule implements Rule {
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
     return Suspicion.of(member, Cause.NOT_REACHABLE, reached ? Severity.INFO : Severity.WARNING)
         .text(
-            "the probe has not reached it for "
+            "no response for "
                 + FigureText.nanos(since)
                 + " ("
-                + error.text()
-                + "); requests through others are answered, and "
+                + reason(member, error)
+                + "), "
                 + (reached
-                    ? "the other members reach it; the state of its disk and processor is unknown"
-                    : "whether the other members reach it is unknown: it may be down"))
+                    ? "but the other members reach it"
+                    : "so it may be down, although the cluster works"))
         .evidence("unreached_seconds", since / 1e9, "/debug/vars")
         .after(Thresholds.LASTING_NANOS);
   }
 
   private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum) {
     return Suspicion.of(member.displayName(), Cause.MEMBER_DOWN, Severity.WARNING)
-        .text(
-            "it is not watched, and the watched members do not reach it either: it is down or cut"
-                + " off; "
-                + quorum.text())
+        .text("its peers cannot reach it, and " + quorum.text())
         .evidence("members_answering", quorum.serving(), EtcdMetric.ACTIVE_PEERS)
-        .advice("check its log and its host; give an endpoint that reaches it")
+        .advice(
+            "Check that the node of %s is up and reachable. Then run there: `sudo etcd-probe check`"
+                .formatted(member.displayName()))
         .after(Thresholds.SUSTAINED_NANOS);
   }
 
@@ -165,25 +171,23 @@ public final class AvailabilityRule implements Rule {
     ReadError error = member.status().isEmpty() ? null : member.status().getLast().error();
     return Suspicion.of(member, Cause.NOT_REACHABLE, Severity.INFO)
         .text(
-            "the probe gets no useful answer ("
-                + (error == null ? "" : error.text())
-                + "): nothing is known about it")
+            "etcd-probe cannot read its status"
+                + (error == null ? "" : " (" + reason(member, error) + ")"))
         .evidence("unreached_seconds", since / 1e9, "Maintenance.Status")
-        .advice("correct what the probe was given: address, port, certificates, user")
+        .advice(
+            "Check --endpoints, --cacert, --cert, --key and --user, or run on the member's node:"
+                + " `sudo etcd-probe check`")
         .after(Thresholds.LASTING_NANOS);
   }
 
   private static Suspicion cutOff(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
-    String leader = cluster.leader().map(MemberWindow::name).orElse("another");
+    String leader = cluster.leader().map(MemberWindow::name).orElse("a leader");
     return Suspicion.of(
             member,
             Cause.NETWORK_PARTITION,
             facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
-        .text(
-            "it answers but has no leader, while the others follow "
-                + leader
-                + ": its peers do not reach it")
+        .text("it responds but has no leader, while the others follow " + leader)
         .evidence("has_leader", 0, "/debug/vars")
         .after(freshlyStarted(cluster) ? Thresholds.SUSTAINED_NANOS : 0);
   }
@@ -202,15 +206,21 @@ public final class AvailabilityRule implements Rule {
 
   private static Suspicion noLeader(Quorum quorum) {
     return Suspicion.of(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL)
-        .text(
-            "no member that answers has a leader; "
-                + quorum.text()
-                + ": nothing can be written through them")
+        .text(quorum.text() + ", and none has a leader")
         .evidence("members_answering", quorum.serving(), "/debug/vars")
         .evidence("quorum", quorum.needed(), "Cluster.MemberList")
         .advice(
             quorum.margin() < 0
-                ? "bring back the members that are down; one is enough if it restores the quorum"
-                : "check the members' disks and the network between them");
+                ? ("Start the members that are down until %s are up. To see why one is down, run on"
+                        + " its node: `sudo etcd-probe check`")
+                    .formatted(quorum.needed())
+                : "Check the disk and the network on each member's node: `sudo etcd-probe check`");
+  }
+
+  /** Returns the error in a few words. Its full text has the endpoint, and may have advice. */
+  private static String reason(MemberWindow member, ReadError error) {
+    return error.kind() == ReadError.Kind.REFUSED
+        ? "connection refused"
+        : error.textWithout(member.endpoint());
   }
 }

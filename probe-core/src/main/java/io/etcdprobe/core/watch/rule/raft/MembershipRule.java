@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Quorum;
 import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -46,23 +47,20 @@ public final class MembershipRule implements Rule {
             Cause.NOT_STARTED,
             member.learner() ? Severity.INFO : Severity.WARNING)
         .text(
-            "member %s (peers at %s) was added and has never been started; %s"
+            "member %s was added but never started, %s"
                 .formatted(
                     member.id(),
-                    String.join(", ", member.peerUrls()),
                     member.learner()
-                        ? "as a learner it does not vote"
-                        : quorum.text()
-                            + ": "
-                            + (quorum.margin() > 0
-                                ? "it counts as a voter, but casts no vote"
-                                : "no member is left to spare")))
+                        ? "and as a learner it does not vote"
+                        : "so "
+                            + quorum.text()
+                            + (quorum.margin() > 0 ? "" : ", with none to spare")))
         .evidence("members_answering", quorum.serving(), "/debug/vars")
         .evidence("quorum", cluster.quorum(), "Cluster.MemberList")
         .evidence("voters", cluster.voters(), "Cluster.MemberList")
         .advice(
-            "start it with --initial-cluster-state existing, as member add printed it, or take it"
-                + " out: etcdctl member remove "
-                + member.id());
+            "Start it with --initial-cluster-state=existing, or remove it%s: %s"
+                .formatted(
+                    Advice.tls(cluster), Advice.etcdctl(cluster, "member remove " + member.id())));
   }
 }

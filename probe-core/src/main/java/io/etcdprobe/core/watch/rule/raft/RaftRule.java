@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -62,12 +63,7 @@ public final class RaftRule implements Rule {
           Suspicion.of(Finding.CLUSTER, Cause.LEADER_FLAPPING, Severity.WARNING)
               .text("the cluster elected a leader " + changes + " times in the last 15m")
               .evidence("leader_changes", changes, "raft term")
-              .advice(
-                  "see the members' findings; if there are none, check "
-                      + (cluster.disksUnseen().isEmpty()
-                          ? ""
-                          : "their disks, which are not seen, and ")
-                      + "the network between them")
+
               // The latest change may still turn out to be a planned move.
               .after(Thresholds.SETTLING_NANOS));
     }
@@ -82,13 +78,15 @@ public final class RaftRule implements Rule {
         .text(
             "it has applied nothing for "
                 + FigureText.nanos(nanos)
-                + ", though entries are committed: "
-                + (leads ? "all writes wait" : "requests through it wait")
-                + " for a commit of its database that hangs, or for one very large request")
+                + ", so "
+                + (leads ? "all writes wait" : "its clients wait")
+                + " for a hanging database commit or a very large request")
         .evidence("seconds_without_apply", nanos / 1e9, EtcdMetric.PROPOSALS_APPLIED)
         .advice(
-            "check the disk of its database, which may not be that of its WAL (--wal-dir), and"
-                + " look for requests that delete or write very many keys at once");
+            "Check the database disk on "
+                + member.name()
+                + ", which may not be the WAL's: `iostat -x 1 5`. Then look for requests that write"
+                + " or delete many keys at once.");
   }
 
   /** Whether reads through a follower hang, while others are answered and it shows its state. */
@@ -112,10 +110,9 @@ public final class RaftRule implements Rule {
     double seconds = Lookback.unanswered(member.canary().linearizable(), cluster.nowNanos()) / 1e9;
     return Suspicion.of(member, Cause.SLOW_REQUESTS, Severity.WARNING)
         .text(
-            "reads through it have got no answer for "
+            "reads through it have timed out for "
                 + FigureText.seconds(seconds)
-                + ", though it shows its state and other members answer; its disk is not seen, and"
-                + " may hang")
+                + " while other members respond, so its disk may hang (no disk metrics)")
         .evidence("unanswered_seconds", seconds, "KV.Range");
   }
 
@@ -144,16 +141,11 @@ public final class RaftRule implements Rule {
       suspicions.add(
           Suspicion.of(leader, Cause.RAFT_STUCK, Severity.CRITICAL)
               .text(
-                  "it leads, requests that need its loop time out and its WAL has not been synced"
-                      + " for "
+                  "the leader has not synced its WAL for "
                       + FigureText.nanos(stuck)
-                      + ": its raft loop is stalled, most likely in the disk")
+                      + " and requests time out, most likely because its disk hangs")
               .evidence("seconds_without_fsync", stuck / 1e9, EtcdMetric.WAL_FSYNC)
-              .advice(
-                  "check the volume"
-                      + (cluster.otherVoters(leader) == ClusterWindow.OtherVoters.NONE
-                          ? ""
-                          : "; moving the leadership away may work (etcdctl move-leader)")));
+              .advice(Advice.moveLeader(leader, facts) + Cause.RAFT_STUCK.advice(leader.name())));
     }
     for (MemberWindow member : cluster.members()) {
       Long match = raft.match().get(member.id());

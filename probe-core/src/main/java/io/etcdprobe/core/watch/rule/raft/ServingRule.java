@@ -41,9 +41,9 @@ public final class ServingRule implements Rule {
       if (why == null && facts.of(member).unresponsive() && facts.of(member).starting()) {
         why =
             LaggingMembers.writes(member, cluster)
-                ? "it writes what the leader sends, but has answered nothing for "
+                ? "it is catching up and has not responded for "
                     + FigureText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()))
-                : "its port is open, but it has not answered since it was started";
+                : "its port is open, but it has not responded since it started";
       }
       if (why != null) {
         suspicions.add(suspicion(member.name(), member.learner(), why, facts));
@@ -52,7 +52,7 @@ public final class ServingRule implements Rule {
     for (MemberInfo member : unwatched(cluster)) {
       String why = getsDatabase(member.id(), cluster);
       if (why == null && member.neverStarted() && LaggingMembers.connected(member.id(), cluster)) {
-        why = "it runs, but the cluster does not list its name and its client URLs yet";
+        why = "it runs but has not published its client URLs yet";
       }
       if (why != null) {
         suspicions.add(suspicion(member.displayName(), member.learner(), why, facts));
@@ -76,7 +76,7 @@ public final class ServingRule implements Rule {
     MetricsReading metrics = Lookback.last(sender.metrics());
     double bytes = metrics == null ? 0 : metrics.value(EtcdMetric.DB_SIZE);
     return sender.name()
-        + " sends it the whole database"
+        + " is sending it the whole database"
         + (bytes > 0 ? " (" + FigureText.bytes(bytes) + ")" : "");
   }
 
@@ -86,9 +86,8 @@ public final class ServingRule implements Rule {
     return Suspicion.of(member, Cause.NOT_SERVING, spare ? Severity.INFO : Severity.WARNING)
         .text(
             why
-                + "; "
-                + (learner ? "as a learner it does not vote" : quorum.text())
-                + (spare ? "" : ": no member is left to spare"))
+                + (learner ? ", and as a learner it does not vote" : ", so " + quorum.text())
+                + (spare ? "" : ", with none to spare"))
         .evidence("members_answering", quorum.serving(), "/debug/vars")
         .evidence("quorum", quorum.needed(), "Cluster.MemberList")
         .after(Thresholds.LASTING_NANOS);

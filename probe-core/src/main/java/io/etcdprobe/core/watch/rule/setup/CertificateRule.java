@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.setup;
 
+import io.etcdprobe.core.common.text.ShellWord;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -107,28 +108,29 @@ public final class CertificateRule implements Rule {
   private static String advice(List<Due> due) {
     Due first = due.getFirst();
     if (first.authority) {
-      return "renew the CA and restart each member and client, one at a time. To check a CA file:"
-          + " openssl x509 -noout -subject -enddate -in FILE";
+      return "Renew the CA, then restart each member and client, one at a time. To check a CA file:"
+          + " `openssl x509 -noout -subject -enddate -in FILE`";
     }
     List<String> names = due.stream().map(CertificateRule::kubeadmName).distinct().toList();
     if (!names.contains("")) {
-      return (first.chain.use() == Use.CLIENT
-              ? "on etcd-probe's node"
-              : "on " + first.chain.member())
-          + ", run "
+      return "Renew it on "
+          + (first.chain.use() == Use.CLIENT ? "etcd-probe's node" : first.chain.member())
+          + ": `"
           + names.stream()
               .map(name -> "sudo kubeadm certs renew " + name)
-              .collect(Collectors.joining(" && "));
+              .collect(Collectors.joining(" && "))
+          + "`";
     }
     String source = first.chain.source();
     return first.chain.use() == Use.CLIENT
-        ? "replace the file, which needs no restart. To check it: openssl x509 -noout -issuer"
+        ? "Replace the file, which needs no restart. To check it: `openssl x509 -noout -issuer"
             + " -enddate -in "
-            + source
-        : "replace the certificate file, which needs no restart. To check it: openssl s_client"
+            + ShellWord.of(source)
+            + "`"
+        : "Replace the certificate file, which needs no restart. To check it: `openssl s_client"
             + " -connect "
-            + source.replaceAll("^https://|/$", "")
-            + " </dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate";
+            + ShellWord.of(source.replaceAll("^https://|/$", ""))
+            + " </dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate`";
   }
 
   /**

@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -73,9 +74,9 @@ public final class SettingsRule implements Rule {
         .text(differences.stream().map(Difference::text).collect(Collectors.joining(", and ")))
         .advice(
             member.equals(Finding.CLUSTER)
-                ? "restart the members one at a time with " + fix
-                : "when etcd-probe can-stop %s allows it, restart %s with %s"
-                    .formatted(member, member, fix))
+                ? "Restart the members one at a time with " + fix + "."
+                : "Restart %s with %s. First check on its node that this is safe: %s"
+                    .formatted(member, fix, Advice.canStop(member)))
         // Until the member list is read, a member has a provisional name.
         .after(Thresholds.LASTING_NANOS);
   }
@@ -179,8 +180,7 @@ public final class SettingsRule implements Rule {
           new Difference(
               Finding.CLUSTER,
               false,
-              ("the command line of %s has %s, and that of %s does not. The timing differs unless"
-                      + " the environment or a configuration file sets it")
+              "%s started with %s, but %s without (unless set in the environment or a file)"
                   .formatted(
                       String.join(", ", flagged), flags(known), String.join(", ", unflagged)),
               "the same --heartbeat-interval and --election-timeout"));

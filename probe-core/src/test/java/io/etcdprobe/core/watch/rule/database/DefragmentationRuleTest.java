@@ -32,8 +32,8 @@ class DefragmentationRuleTest {
     assertThat(only.cause()).isEqualTo(Cause.DEFRAGMENTATION);
     assertThat(only.severity()).isEqualTo(Severity.INFO);
     assertThat(only.text())
-        .startsWith("it has been rewriting its database of 20 MB for 7")
-        .endsWith("; reads and writes wait until it ends");
+        .startsWith("it has been defragmenting 20 MB for 7")
+        .endsWith(", blocking read/write requests");
   }
 
   @Test
@@ -41,7 +41,7 @@ class DefragmentationRuleTest {
     Samples follower = follower("m2").healthy(30).value(EtcdMetric.DEFRAG_INFLIGHT, 1).healthy(2);
 
     assertThat(only(cluster(leader().healthy(32), follower, follower("m3").healthy(32))).text())
-        .doesNotContain("wait");
+        .doesNotContain("blocking");
   }
 
   @Test
@@ -51,8 +51,8 @@ class DefragmentationRuleTest {
 
     assertThat(only(shortly).severity()).isEqualTo(Severity.INFO);
     assertThat(only(longer).severity()).isEqualTo(Severity.WARNING);
-    assertThat(only(longer).text()).contains("and it leads");
-    assertThat(only(longer).advice()).contains("move-leader");
+    assertThat(only(longer).text()).contains("as the leader");
+    assertThat(only(longer).advice()).contains("after moving its clients and the leadership");
   }
 
   @Test
@@ -70,8 +70,8 @@ class DefragmentationRuleTest {
           assertThat(suspicion.severity()).isEqualTo(Severity.WARNING);
         })
         .extracting(Suspicion::text)
-        .anySatisfy(text -> assertThat(text).contains("so does m3"))
-        .anySatisfy(text -> assertThat(text).contains("so does m2"));
+        .anySatisfy(text -> assertThat(text).contains("at the same time as m3"))
+        .anySatisfy(text -> assertThat(text).contains("at the same time as m2"));
   }
 
   /** As etcdctl defrag --cluster does it, seen by readings that are five seconds apart. */
@@ -117,7 +117,7 @@ class DefragmentationRuleTest {
 
     assertThat(found.cause()).isEqualTo(Cause.DEFRAGMENTATION);
     assertThat(found.severity()).isEqualTo(Severity.CRITICAL);
-    assertThat(found.text()).doesNotContain("it leads");
+    assertThat(found.text()).doesNotContain("as the leader");
   }
 
   @Test
@@ -128,7 +128,7 @@ class DefragmentationRuleTest {
     Suspicion only = only(cluster(leader, follower("m2").healthy(31)));
 
     assertThat(only.severity()).isEqualTo(Severity.CRITICAL);
-    assertThat(only.text()).contains("an fdatasync of the WAL took about 1.2s meanwhile");
+    assertThat(only.text()).contains("with an fsync of 1.2s");
   }
 
   @Test
@@ -150,7 +150,7 @@ class DefragmentationRuleTest {
     follower.histogram(EtcdMetric.DEFRAG, 1, 3.2).healthy(5);
 
     assertThat(only(cluster(leader().healthy(35), follower)).text())
-        .startsWith("it rewrote its database of 20 MB in 3.2s");
+        .startsWith("it defragmented 20 MB in 3.2s");
   }
 
   @Test
@@ -166,7 +166,7 @@ class DefragmentationRuleTest {
             Cause.DEFRAGMENTATION,
             Severity.INFO,
             Instant.EPOCH,
-            "it rewrote its database",
+            "it defragmented its database",
             List.of(),
             "");
 

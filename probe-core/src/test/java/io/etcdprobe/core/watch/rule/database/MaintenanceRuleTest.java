@@ -33,11 +33,10 @@ class MaintenanceRuleTest {
     assertThat(judge(cluster(leader, follower, follower("m3").healthy(32))))
         .filteredOn(suspicion -> suspicion.cause() == Cause.MAINTENANCE)
         .extracting(Suspicion::text, Suspicion::severity)
-        .containsExactly(
-            tuple("it sends a snapshot to m2 (its database has 20 MB)", Severity.INFO));
+        .containsExactly(tuple("it is sending a snapshot to m2 (20 MB)", Severity.INFO));
     assertThat(judge(cluster(leader().healthy(32), follower, follower("m3").healthy(32))))
         .extracting(Suspicion::text, Suspicion::severity)
-        .containsExactly(tuple("it receives a snapshot from m1", Severity.INFO));
+        .containsExactly(tuple("it is receiving a snapshot from m1", Severity.INFO));
   }
 
   @Test
@@ -47,7 +46,7 @@ class MaintenanceRuleTest {
 
     assertThat(judge(cluster(leader, follower("m2").healthy(32))))
         .extracting(Suspicion::text)
-        .containsExactly("it sends a snapshot to m2 (its database has 20 MB)");
+        .containsExactly("it is sending a snapshot to m2 (20 MB)");
     assertThat(judge(cluster(leader.healthy(10), follower("m2").healthy(42)))).isEmpty();
   }
 
@@ -58,7 +57,7 @@ class MaintenanceRuleTest {
 
     assertThat(judge(cluster(leader, follower, follower("m3").healthy(34))))
         .extracting(Suspicion::text)
-        .containsExactly("it replaces its database with a snapshot");
+        .containsExactly("it is replacing its database with a snapshot");
   }
 
   @Test
@@ -108,7 +107,7 @@ class MaintenanceRuleTest {
     assertThat(found.getFirst().member()).isEqualTo(Finding.CLUSTER);
     assertThat(found.getFirst().text())
         .isEqualTo(
-            "the cluster was restored from a snapshot or created anew: the term fell from 7 to 2");
+            "the term fell from 7 to 2, so the cluster was restored from a snapshot or recreated");
   }
 
   @Test
@@ -122,7 +121,7 @@ class MaintenanceRuleTest {
         .extracting(Suspicion::member, Suspicion::text)
         .containsExactly(
             org.assertj.core.groups.Tuple.tuple(
-                "m2", "its data were replaced: the term fell from 7 to 2"));
+                "m2", "the term fell from 7 to 2, so its data was replaced"));
   }
 
   private static Samples restored(Samples member) {

@@ -57,7 +57,7 @@ class QuotaRuleTest {
         .singleElement()
         .satisfies(alarm -> {
           assertThat(alarm.member()).isEqualTo(Finding.CLUSTER);
-          assertThat(alarm.text()).startsWith("the alarm NOSPACE is raised");
+          assertThat(alarm.text()).startsWith("the NOSPACE alarm is raised");
           assertThat(alarm.evidence().getFirst().source()).isEqualTo("KV.Txn");
         });
   }
@@ -72,7 +72,7 @@ class QuotaRuleTest {
             new Membership(3, 0, true, List.of(unwatched), List.of()));
 
     assertThat(alarms(cluster))
-        .extracting(Suspicion::member, suspicion -> suspicion.text().split(" ")[2])
+        .extracting(Suspicion::member, suspicion -> suspicion.text().split(" ", -1)[1])
         .containsExactly(tuple("m3", "NOSPACE"), tuple(Finding.CLUSTER, "CORRUPT"));
   }
 
@@ -89,6 +89,6 @@ class QuotaRuleTest {
         .singleElement()
         .extracting(Suspicion::text)
         .asString()
-        .endsWith("One write of 1.4 MB raises the NOSPACE alarm");
+        .endsWith("one write of 1.4 MB would fill it");
   }
 }

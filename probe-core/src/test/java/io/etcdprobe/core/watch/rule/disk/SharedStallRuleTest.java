@@ -38,8 +38,8 @@ class SharedStallRuleTest {
     assertThat(only.severity()).isEqualTo(Severity.CRITICAL);
     assertThat(only.text())
         .isEqualTo(
-            "2 of 3 members stalled at the same moment, at about 1970-01-01T00:05:00Z"
-                + " (m1 1.2s, m2 900ms): they share a host, storage or power");
+            "2 of 3 members stalled at about 00:05:00 UTC (m1 1.2s, m2 900ms), so they may share a"
+                + " host or storage");
   }
 
   @Test
@@ -67,7 +67,7 @@ class SharedStallRuleTest {
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.SHARED_STALL);
-          assertThat(only.text()).endsWith("): they compacted their databases then");
+          assertThat(only.text()).endsWith("), during a compaction");
           assertThat(only.advice()).contains("--etcd-compaction-interval");
         });
   }
@@ -146,7 +146,7 @@ class SharedStallRuleTest {
         .singleElement()
         .satisfies(only ->
             assertThat(only.text())
-                .startsWith("all members stalled at the same moment")
+                .startsWith("all members stalled at about")
                 .contains("and 19 times before"));
   }
 

@@ -54,7 +54,7 @@ class NetworkRuleTest {
   void shouldClaimNoLongerTimeThanItHasSeen() {
     assertThat(judge(stretched(70, follower("m2"))))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("as in all of the last 29"));
+        .satisfies(one -> assertThat(one.text()).contains("throughout the last 29"));
   }
 
   @Test

@@ -178,8 +178,7 @@ class PathRuleTest {
           assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
           assertThat(cut.severity()).isEqualTo(Severity.WARNING);
           assertThat(cut.afterNanos()).isZero();
-          assertThat(cut.text())
-              .contains("the kernel of m1 gets nothing back from m2", "no data for 3.03s");
+          assertThat(cut.text()).contains("m1 gets nothing back from m2", "no data for 3.03s");
         });
   }
 
@@ -249,7 +248,7 @@ class PathRuleTest {
         .singleElement()
         .satisfies(cut -> {
           assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
-          assertThat(cut.text()).contains("no connection is left");
+          assertThat(cut.text()).contains("new connections time out");
         });
   }
 
@@ -270,9 +269,8 @@ class PathRuleTest {
 
     assertThat(found())
         .singleElement()
-        .satisfies(cut ->
-            assertThat(cut.text())
-                .contains("from m2: no acknowledgement for 3.02s; the path is cut"));
+        .satisfies(
+            cut -> assertThat(cut.text()).contains("from m2 (no ACK for 3.02s), so the link"));
   }
 
   @Test
@@ -305,9 +303,8 @@ class PathRuleTest {
           assertThat(hole.severity()).isEqualTo(Severity.WARNING);
           assertThat(hole.afterNanos()).isLessThanOrEqualTo(3 * SECOND);
           assertThat(hole.text())
-              .contains(
-                  "from m1 to m2 vanish", "1448 bytes (a packet of 1500)", "3 times", "24.6 kB");
-          assertThat(hole.advice()).contains("the host of m1", "net.ipv4.tcp_mtu_probing=1");
+              .contains("1500-byte packets from m1 to m2 are lost", "3 retransmissions", "24.6 kB");
+          assertThat(hole.advice()).contains("run on m1", "net.ipv4.tcp_mtu_probing=1");
         });
   }
 
@@ -497,8 +494,9 @@ class PathRuleTest {
         .satisfies(processSilent -> {
           assertThat(processSilent.member()).isEqualTo("m2");
           assertThat(processSilent.cause()).isEqualTo(Cause.CPU_STARVED);
-          assertThat(processSilent.text()).contains("acknowledges all", "the path is healthy");
-          assertThat(processSilent.advice()).contains("whether its disk");
+          assertThat(processSilent.text())
+              .contains("its host still responds", "the process is paused");
+          assertThat(processSilent.advice()).contains("A hanging disk");
         });
   }
 
@@ -521,7 +519,7 @@ class PathRuleTest {
         .singleElement()
         .satisfies(full -> {
           assertThat(full.cause()).isEqualTo(Cause.NETWORK_LOSS);
-          assertThat(full.text()).contains("new connections to m2 get no answer", "conntrack");
+          assertThat(full.text()).contains("new connections from m1 to m2 time out", "conntrack");
         });
   }
 
@@ -560,7 +558,7 @@ class PathRuleTest {
         .satisfies(far -> {
           assertThat(far.member()).isEqualTo("m2");
           assertThat(far.cause()).isEqualTo(Cause.NETWORK_SLOW);
-          assertThat(far.text()).contains("takes 120ms by the kernel's account");
+          assertThat(far.text()).contains("from m1 to m2 takes 120ms");
         });
   }
 

@@ -97,7 +97,8 @@ class ClockRuleTest {
           assertThat(one.text()).isEqualTo("the clock of etcd-probe's machine jumped back by 2s");
           assertThat(one.advice())
               .isEqualTo(
-                  "check the time service of etcd-probe's machine (chrony, systemd-timesyncd)");
+                  "Check the time synchronization on the machine that runs etcd-probe:"
+                      + " `timedatectl`");
         });
   }
 }

@@ -25,7 +25,8 @@ class SlowWatcherRuleTest {
   @Test
   void reportsWatchersBehindAFullQueue() {
     assertThat(texts(watched(Samples.leader(), 20, 128, 10)))
-        .containsExactly("20 of its 1000 watchers stay behind, and 128 events wait to be sent");
+        .containsExactly(
+            "20 of its 1000 watchers are behind, and 128 events are waiting to be sent");
   }
 
   @Test

@@ -32,11 +32,11 @@ class VersionRuleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.4.23, revokes leases, update to 3.4.31 or later",
-    "3.5.9, revokes leases, update all members to 3.5.26 or later",
-    "3.5.25, an upgrade from etcd 3.5.25 to 3.6, update all members to 3.5.26 or later"
+    "3.4.23, can revoke live leases, Update all members to 3.4.31 or later",
+    "3.5.9, can revoke live leases, Update all members to 3.5.26 or later",
+    "3.5.25, an upgrade from etcd 3.5.25 to 3.6, Update all members to 3.5.26 or later"
   })
-  void shouldTellWhatAVersionSpoilsAndWhereItIsMended(String version, String text, String advice) {
+  void namesTheBugAndTheVersionThatFixesIt(String version, String text, String advice) {
     List<Suspicion> suspicions =
         new VersionRule().suspect(Facts.of(cluster(leader().version(version).healthy(5))));
 

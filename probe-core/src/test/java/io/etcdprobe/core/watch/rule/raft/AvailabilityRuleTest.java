@@ -96,7 +96,7 @@ class AvailabilityRuleTest {
     assertThat(said)
         .allSatisfy(each ->
             assertThat(each.text())
-                .endsWith("no member answers, so it may also be the network of etcd-probe"));
+                .endsWith("no other member responds, so check this machine's network too"));
   }
 
   @Test
@@ -109,7 +109,7 @@ class AvailabilityRuleTest {
     List<Suspicion> said = judge(leader, Samples.follower("m2").healthy(10), unmet("m3", 10));
 
     assertThat(said).extracting(Suspicion::cause).containsExactly(Cause.MEMBER_DOWN);
-    assertThat(said.getFirst().text()).contains("2 of 3 members are available, 2 are needed");
+    assertThat(said.getFirst().text()).contains("2 of 3 members are available (quorum is 2)");
   }
 
   @Test
@@ -204,8 +204,8 @@ class AvailabilityRuleTest {
           assertThat(only.cause()).isEqualTo(Cause.NOT_STARTED);
           assertThat(only.severity()).isEqualTo(Severity.WARNING);
           assertThat(only.text())
-              .contains("3 of 4 members are available, 3 are needed", "no member is left to spare");
-          assertThat(only.advice()).contains("etcdctl member remove 4d");
+              .contains("3 of 4 members are available (quorum is 3)", "none to spare");
+          assertThat(only.advice()).contains("`etcdctl --endpoints http://m1 member remove 4d`");
         });
   }
 
@@ -239,7 +239,8 @@ class AvailabilityRuleTest {
         .satisfies(only -> {
           assertThat(only.member()).isEqualTo("m3");
           assertThat(only.cause()).isEqualTo(Cause.MEMBER_DOWN);
-          assertThat(only.text()).contains("not watched", "2 of 3 members are available");
+          assertThat(only.text())
+              .contains("its peers cannot reach it", "2 of 3 members are available");
         });
   }
 
@@ -252,7 +253,7 @@ class AvailabilityRuleTest {
     assertThat(Samples.judge(window))
         .filteredOn(said -> said.cause() == Cause.MEMBER_DOWN)
         .singleElement()
-        .satisfies(said -> assertThat(said.text()).contains("is unknown"));
+        .satisfies(said -> assertThat(said.text()).contains("cluster size unknown"));
     assertThat(Samples.judge(window)).extracting(Suspicion::member).doesNotContain(Finding.CLUSTER);
   }
 

@@ -140,7 +140,7 @@ class RaftRuleTest {
         .satisfies(one -> {
           assertThat(one.member()).isEqualTo("m2");
           assertThat(one.cause()).isEqualTo(Cause.SLOW_REQUESTS);
-          assertThat(one.text()).startsWith("reads through it have got no answer for 8s");
+          assertThat(one.text()).startsWith("reads through it have timed out for 8s");
         });
   }
 

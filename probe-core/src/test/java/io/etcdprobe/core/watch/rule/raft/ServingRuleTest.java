@@ -53,8 +53,8 @@ class ServingRuleTest {
           assertThat(only.severity()).isEqualTo(Severity.WARNING);
           assertThat(only.text())
               .contains(
-                  "m1 sends it the whole database (20 MB)",
-                  "2 of 3 members are available, 2 are needed: no member is left to spare");
+                  "m1 is sending it the whole database (20 MB)",
+                  "2 of 3 members are available (quorum is 2), with none to spare");
         });
     assertThat(Facts.of(cluster).quorum().margin()).isZero();
   }
@@ -82,7 +82,7 @@ class ServingRuleTest {
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
-          assertThat(only.text()).contains("has not answered since it was started");
+          assertThat(only.text()).contains("has not responded since it started");
         });
   }
 
@@ -99,7 +99,7 @@ class ServingRuleTest {
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
-          assertThat(only.text()).contains("it writes what the leader sends");
+          assertThat(only.text()).contains("it is catching up");
         });
     assertThat(Samples.judge(Samples.cluster(still, follower("m2"), unanswering("m3"))))
         .extracting(Suspicion::cause)

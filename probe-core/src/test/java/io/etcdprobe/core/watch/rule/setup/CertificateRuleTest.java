@@ -105,7 +105,7 @@ class CertificateRuleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PEER, m1, m1, etcd-ca, 'on m1, run sudo kubeadm certs renew etcd-peer'",
+    "PEER, m1, m1, etcd-ca, 'on m1: `sudo kubeadm certs renew etcd-peer`'",
     "SERVER, m1, m1, etcd-ca, sudo kubeadm certs renew etcd-server",
     "CLIENT, cluster, kube-etcd-healthcheck-client, etcd-ca, renew etcd-healthcheck-client",
     "PEER, m1, etcd-member-m1, etcd-ca, openssl s_client -connect 10.0.0.1:2380 <",
