@@ -1,4 +1,4 @@
-# etcd-probe sidecar beside an etcd member from a package; every key: etcd-probe sidecar --help
+# etcd-probe sidecar beside an etcd member from a package; every key: etcd-probe sidecar --help-all
 # With TLS write https:// here, and give the unit the keys as tls.conf does.
 # Write IPv6 addresses in brackets and quotes: endpoints: "http://[::1]:2379", listen: "[::1]:9579"
 endpoints: http://127.0.0.1:2379

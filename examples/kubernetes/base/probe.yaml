@@ -1,4 +1,4 @@
-# etcd-probe sidecar on a control-plane node made by kubeadm; every key: etcd-probe sidecar --help
+# etcd-probe sidecar on a control-plane node made by kubeadm; every key: etcd-probe sidecar --help-all
 # Write IPv6 addresses in brackets and quotes: endpoints: "https://[::1]:2379"
 endpoints: https://127.0.0.1:2379
 cacert: /etc/kubernetes/pki/etcd/ca.crt

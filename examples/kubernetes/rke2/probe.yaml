@@ -1,4 +1,4 @@
-# etcd-probe sidecar beside the etcd of RKE2 or k3s; every key: etcd-probe sidecar --help
+# etcd-probe sidecar beside the etcd of RKE2 or k3s; every key: etcd-probe sidecar --help-all
 # Write IPv6 addresses in brackets and quotes: endpoints: "https://[::1]:2379"
 endpoints: https://127.0.0.1:2379
 # The client URL serves gRPC alone. Other members serve this port to other nodes only with etcd-expose-metrics: true in

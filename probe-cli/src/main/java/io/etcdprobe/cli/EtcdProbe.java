@@ -2,7 +2,7 @@ package io.etcdprobe.cli;
 
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
-import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.compare.CompareCommand;
 import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
@@ -15,36 +15,31 @@ import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 
 /** The command itself; it always needs a subcommand. */
 @Command(
     name = "etcd-probe",
-    versionProvider = Version.class,
-    mixinStandardHelpOptions = true,
-    description =
-        "Checks whether a node's disk, processor or network endangers the etcd control plane.",
+    description = {"Find out whether a disk, CPU or network problem will take etcd down."},
+    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"},
     subcommands = {
       CheckCommand.class,
+      WatchCommand.class,
+      TopCommand.class,
+      ExplainCommand.class,
       DiskCommand.class,
       CompareCommand.class,
-      IopingHelp.class,
-      WatchCommand.class,
-      CanStopCommand.class,
-      TopCommand.class,
-      SidecarCommand.class,
       PreflightCommand.class,
-      ExplainCommand.class,
+      CanStopCommand.class,
+      SidecarCommand.class,
       ReportCommand.class,
+      IopingHelp.class,
       CompletionCommand.class,
-      ManualCommand.class,
-      HelpCommand.class
-    },
-    exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {
-      "0:pass",
-      "1:warning",
-      "2:fail",
-      "3:inconclusive, wrong usage, or it could not be measured"
+      ManualCommand.class
+    })
+@CommandHelp(
+    examples = {
+      "sudo etcd-probe check # check this node and its cluster",
+      "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",
+      "sudo etcd-probe disk /var/lib/etcd # test a disk for etcd"
     })
 final class EtcdProbe {}

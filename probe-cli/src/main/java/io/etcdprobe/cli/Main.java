@@ -7,6 +7,10 @@ import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.ioping.IopingCommand;
+import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.usage.Help;
+import io.etcdprobe.cli.usage.Invocation;
+import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,6 +20,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The entry point. It turns every failure into one line and an exit status, and exits with that
@@ -41,7 +46,7 @@ public final class Main {
     } catch (Error broken) {
       // The JVM itself would exit with 1, which means a warning here.
       OutputAudience outputAudience = OutputAudience.of(List.of(arguments));
-      outputAudience.fail("it cannot run here: " + broken, System.out, System.err);
+      outputAudience.fail("cannot run on this machine: " + broken, System.out, System.err);
       status = stays ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
     }
     System.out.flush();
@@ -84,33 +89,64 @@ public final class Main {
       out.println(Version.text());
       return ExitStatus.OK;
     }
-    OutputAudience outputAudience = OutputAudience.of(List.of(arguments));
-    CommandLine command = new CommandLine(new EtcdProbe());
-    command
-        .setOut(new PrintWriter(out, true, out.charset()))
-        .setErr(new PrintWriter(err, true, err.charset()))
-        .setCaseInsensitiveEnumValuesAllowed(true)
-        .setAbbreviatedOptionsAllowed(false)
-        // A directory may be called @backup, and the content of a file must not appear in a
-        // message.
-        .setExpandAtFiles(false)
-        .setParameterExceptionHandler((wrong, ignored) -> {
-          outputAudience.fail(wrong.getMessage() + hint(wrong.getCommandLine()), out, err);
-          return ExitStatus.UNKNOWN;
-        })
-        .setExecutionExceptionHandler((failed, failing, parsed) -> {
-          outputAudience.fail(reason(failed, err), out, err);
-          return known(failed) || !stays(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
-        });
-    if (arguments.length == 0) {
-      command.usage(out);
-      return ExitStatus.UNKNOWN;
+    CommandLine root = commands();
+    Invocation invocation;
+    try {
+      invocation = Invocation.of(root.getCommandSpec(), List.of(arguments));
+    } catch (UsageException mistake) {
+      OutputAudience audience = OutputAudience.of(List.of(arguments));
+      audience.fail(String.valueOf(mistake.getMessage()), out, err);
+      return audience.status(ExitStatus.UNKNOWN);
     }
-    return outputAudience.status(command.execute(arguments));
+    CommandSpec command = invocation.command();
+    boolean runs = invocation.request() == Invocation.Request.RUN;
+    if (runs && command.subcommands().isEmpty()) {
+      return execute(root, invocation, out, err);
+    }
+    if (command.name().equals("ioping")) {
+      return new IopingCommand(raw, err).run(List.of("-h"));
+    }
+    out.print(
+        switch (invocation.request()) {
+          case RUN, HELP -> Help.brief(command);
+          case HELP_ALL -> Help.full(command);
+          case VERSION -> Version.text() + "\n";
+        });
+    return runs ? ExitStatus.UNKNOWN : ExitStatus.OK;
   }
 
-  private static String hint(CommandLine command) {
-    return " (see " + command.getCommandSpec().qualifiedName() + " --help)";
+  /** Returns the parser for all commands. */
+  static CommandLine commands() {
+    CommandLine root = new CommandLine(new EtcdProbe());
+    Help.addOptionsTo(root.getCommandSpec());
+    return root.setCaseInsensitiveEnumValuesAllowed(true)
+        // A directory may be called @backup, and a file's content must not appear in a message.
+        .setExpandAtFiles(false);
+  }
+
+  private static int execute(
+      CommandLine root, Invocation invocation, PrintStream out, PrintStream err) {
+    String[] arguments = invocation.arguments().toArray(String[]::new);
+    OutputAudience audience = OutputAudience.of(invocation.options());
+    root.setOut(new PrintWriter(out, true, out.charset()))
+        .setErr(new PrintWriter(err, true, err.charset()))
+        .setParameterExceptionHandler((mistake, ignored) -> {
+          audience.fail(Mistakes.of(mistake), out, err);
+          return ExitStatus.UNKNOWN;
+        })
+        .setExecutionStrategy(parsed -> {
+          // A monitoring system would take a warning for the result.
+          if (!audience.monitors()) {
+            AccessOptions.warnings(invocation.command())
+                .forEach(warning -> err.println("etcd-probe: warning: " + warning));
+          }
+          return new CommandLine.RunLast().execute(parsed);
+        })
+        .setExecutionExceptionHandler((failed, failing, parsed) -> {
+          audience.fail(reason(failed, err), out, err);
+          return known(failed) || !stays(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
+        });
+    return audience.status(root.execute(arguments));
   }
 
   /** Whether the message is for the user; else it is a defect. */
@@ -124,6 +160,6 @@ public final class Main {
     }
     return known(failed)
         ? String.valueOf(failed.getMessage())
-        : "defect in etcd-probe, please report it: " + failed;
+        : "internal error (please report this bug): " + failed;
   }
 }

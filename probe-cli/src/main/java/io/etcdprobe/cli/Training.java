@@ -1,6 +1,7 @@
 package io.etcdprobe.cli;
 
 import io.etcdprobe.cli.disk.DiskCommand;
+import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.sidecar.Sidecar;
 import io.etcdprobe.export.server.HttpListener;
@@ -45,8 +46,8 @@ public final class Training {
     List<String> disk =
         new ArrayList<>(List.of("disk", "--count=300", "--rate=max", "--warmup=100ms"));
     for (OptionSpec option : new CommandLine(new DiskCommand()).getCommandSpec().options()) {
-      // The options in a group are certificates, which it would read instead of write.
-      if (option.paramLabel().equals("FILE") && option.group() == null) {
+      // The files of the connection options are read, not written.
+      if (option.paramLabel().equals("FILE") && !AccessOptions.contains(option)) {
         disk.add(option.longestName() + "=" + work.resolve(option.longestName().substring(2)));
       }
     }

@@ -1,17 +1,15 @@
 package io.etcdprobe.cli;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.disk.DiskCommand;
+import io.etcdprobe.cli.settings.AccessOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,62 +29,62 @@ public class UsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--size 0|--size: 0 bytes is not between 1 and 1572864",
+        "--size 0|--size must be between 1 and 1572864 bytes",
         "--size -1|'-1' is negative",
-        "--size 2m|--size: 2097152 bytes is not between",
+        "--size 2m|--size must be between",
         "--size 99999999999g|'99999999999g' is larger than any disk",
         "--size 1.3|'1.3' is not a whole number of bytes",
-        "--size much|'much' is not a size; write for example 512, 4k or 64MiB",
-        "--rate 0|'0' is not between 0.001 and 1000000 per second; for no pacing write max",
+        "--size much|'much' is not a size. Use a value such as 512, 4k or 64MiB.",
+        "--rate 0|'0' is not between 0.001 and 1000000 per second. Use max for no limit.",
         "--rate -5|'-5' is not between",
         "--rate 1e9|'1e9' is not a rate",
         "--rate NaN|'NaN' is not a rate",
         "--rate 99999999|'99999999' is not between",
-        "--duration 0s|--duration: 0 measures nothing",
-        "--duration 10|'10' has no unit; write 10s or 10ms",
+        "--duration 0s|--duration must be more than 0",
+        "--duration 10|'10' has no unit. Use 10s or 10ms",
         "--duration -1s|'-1s' is negative",
         "--duration 999999d|'999999d' is longer than a year",
-        "--duration soon|'soon' is not a duration; write for example 250ms, 8s, 5m or 2h",
-        "--count 0|--count: 0 measures nothing; give 1 or more",
-        "--count -3|--count: -3 measures nothing",
-        "--count many|Invalid value for option '--count'",
+        "--duration soon|'soon' is not a duration. Use a value such as 250ms, 8s, 5m or 2h",
+        "--count 0|--count must be 1 or more.",
+        "--count -3|--count must be 1 or more.",
+        "--count many|--count: invalid value 'many'. Use a whole number.",
         "--warmup -1s|'-1s' is negative",
         "--election-timeout 499ms|under five heartbeats of 100ms, which etcd rejects. Use at least"
             + " 500ms",
         "--election-timeout 51s|election timeout 51000ms is over 50s, which etcd rejects",
         "--heartbeat-interval 0s|heartbeat interval 0ms must be whole milliseconds",
         "--max-fsync-p99 10|'10' has no unit",
-        "--max-fsync-p99 50ms,10ms|the hard limit of '50ms,10ms' is stricter than the soft one;"
-            + " swap them",
-        "--max-stall 1s,2s,3s|has more than two limits; give SOFT or SOFT,HARD",
-        "--min-iops 50,500|is stricter than the soft one",
+        "--max-fsync-p99 50ms,10ms|the critical limit in '50ms,10ms' is stricter than the warning"
+            + " limit. Swap them.",
+        "--max-stall 1s,2s,3s|has more than two limits. Use WARNING or WARNING,CRITICAL.",
+        "--min-iops 50,500|is stricter than the warning limit",
         "--max-stall 0s|each limit in '0s' must be a number above zero",
         "--min-iops max|each limit in 'max' must be a number above zero",
         "--min-iops 500,max|each limit in '500,max' must be a number above zero",
-        "--no-burst --rate max|--no-burst: this run writes back to back all the time; leave it out",
-        "--pattern zfs|'zfs' is not a pattern; give one of etcd, fio, dsync, direct",
-        "--output=|--output: the name is empty",
-        "--members 0|--members: 0 is not between 1 and 7",
-        "--members 8|--members: 8 is not between 1 and 7",
-        "--scale 2|--scale multiplies the rate of --like; give --like as well",
-        "--like-for 5s|--like-for belongs to --like; give --like as well",
-        "--like a:1 --like-for 1ms|--like-for: so short a time shows no load; give 1s or more",
-        "--like a:1 --rate 5|--like and --rate: --like takes the rate from the member",
-        "--like a:1 --pattern fio|--like writes as etcd does; leave out --pattern",
-        "--like a:1 --scale 0|--scale: give a number above 0, 1000 at most",
-        "--like a:1,b:1|--like: give one member",
+        "--no-burst --rate max|--no-burst conflicts with writing at full speed. Remove it",
+        "--pattern zfs|invalid value 'zfs'. Use etcd, fio, dsync or direct.",
+        "--output=|--output: the file name is empty",
+        "--members 0|--members must be between 1 and 7",
+        "--members 8|--members must be between 1 and 7",
+        "--scale 2|--scale needs --like.",
+        "--like-duration 5s|--like-duration needs --like.",
+        "--like a:1 --like-duration 1ms|--like-duration must be 1s or more.",
+        "--like a:1 --rate 5|Use --scale instead of --rate.",
+        "--like a:1 --pattern fio|--like always uses the etcd pattern. Remove --pattern.",
+        "--like a:1 --scale 0|--scale must be more than 0 and at most 1000.",
+        "--like a:1,b:1|--like takes one endpoint",
         "--like=|--like: no endpoint is given",
-        "--like u@h:1|--like: a URL with a user in it is not accepted",
-        "--cacert /no/such|--cacert is to reach the member of --like; give --like as well",
-        "--timeout 1s|--timeout is to reach the member of --like; give --like as well",
-        "--like a:1 --members 9|--members: 9 is not between 1 and 7",
+        "--like u@h:1|--like: a URL must not contain a user",
+        "--cacert /no/such|--cacert needs --like.",
+        "--timeout 1s|--timeout needs --like.",
+        "--like a:1 --members 9|--members must be between 1 and 7",
         "--like a:1 --max-stall x|--max-stall",
-        "--like a:1 --timeout 0s|--timeout: 0 waits for no answer",
+        "--like a:1 --timeout 0s|--timeout must be more than 0",
         "--like a:1 --cacert /no/such|/no/such",
-        "--format xml|Invalid value for option '--format'",
-        "--unknown|Unknown option: '--unknown'"
+        "--format xml|--format: invalid value 'xml'. Use text, json, nagios or npd.",
+        "--unknown|unknown option '--unknown'"
       })
-  void shouldRefuseInOneLineThatSaysHowToMendIt(String options, String reason) {
+  void explainsAnInvalidValueInOneLine(String options, String reason) {
     String[] parts = options.split(" ", -1);
     String[] arguments = new String[parts.length + 2];
     arguments[0] = "disk";
@@ -107,16 +105,15 @@ public class UsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3|disk --format=nagios --size=0 .|--size: 0 bytes is not between",
-        "3|disk --format Nagios --unknown .|Unknown option: '--unknown'",
+        "3|disk --format=nagios --size=0 .|--size must be between",
+        "3|disk --format Nagios --unknown .|unknown option '--unknown'",
         "3|disk --format=nagios /no/such|/no/such",
-        "3|watch --format=nagios|--format nagios prints one verdict. Use etcd-probe check",
-        "2|watch --format=npd|--format npd prints one verdict. Use etcd-probe check",
-        "2|check --format=npd --duration=10s|--format npd must end within 5s, and this measures",
-        "2|disk --format=npd --duration=60s .|--format npd must end within 5s, and this measures",
-        "2|disk --format=npd --like=a:1 .|--format npd must end within 5s, and this measures",
-        "2|preflight run --format=npd --members=a,b --token-file=/no|--format npd must end within"
-            + " 5s",
+        "3|watch --format=nagios|needs a single verdict. Use etcd-probe check.",
+        "2|watch --format=npd|needs a single verdict. Use etcd-probe check.",
+        "2|check --format=npd --duration=10s|--format npd must finish within 5s, but this run",
+        "2|disk --format=npd --duration=60s .|--format npd must finish within 5s, but this run",
+        "2|disk --format=npd --like=a:1 .|--format npd must finish within 5s, but this run",
+        "2|preflight run --format=npd --members=a,b --token-file=/no|Use text, json or nagios.",
         "3|check --sidecar=a:1 --duration=5s --format=nagios|--duration does not work with"
             + " --sidecar",
         "3|explain --format=nagios /no/log|/no/log does not exist",
@@ -190,7 +187,7 @@ public class UsageTest {
 
   @Test
   void shouldAskForADirectoryWhenItsNameIsEmpty() {
-    assertThat(run("disk", "").err).contains("DIR is empty; give a directory");
+    assertThat(run("disk", "").err).contains("DIR is empty. Pass a directory");
   }
 
   @Test
@@ -202,11 +199,11 @@ public class UsageTest {
     for (String option : fileOptions()) {
       Said said = run("disk", "--count=1", option, mine.toString(), target.toString());
       assertThat(said.status).isEqualTo(3);
-      assertThat(said.err).contains(option + ": " + mine + " exists and is not overwritten");
+      assertThat(said.err).contains(option + ": " + mine + " already exists");
     }
     assertThat(mine).hasContent("precious");
     assertThat(run("disk", "--output", directory + "/no/file", target.toString()).err)
-        .contains("does not exist; create it");
+        .contains("does not exist. Create it first.");
   }
 
   @Test
@@ -226,31 +223,9 @@ public class UsageTest {
   public static List<String> fileOptions() {
     return new CommandLine(new DiskCommand())
         .getCommandSpec().options().stream()
-            .filter(option -> option.paramLabel().equals("FILE") && option.group() == null)
+            .filter(option -> option.paramLabel().equals("FILE") && !AccessOptions.contains(option))
             .map(OptionSpec::longestName)
             .toList();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"disk", "watch", "explain"})
-  void shouldListEveryFormatInTheHelp(String command) {
-    String names = Arrays.stream(Format.values()).map(Format::name).collect(joining("|"));
-
-    assertThat(names).startsWith("text|json");
-    assertThat(run(command, "--help").out).contains("--format=" + names);
-  }
-
-  @Test
-  void shouldExplainItselfOnRequest() {
-    assertThat(run("--version").out)
-        .matches("etcd-probe \\d+\\.\\d+\\.\\d+ \\(revision [^)]+\\)\\R");
-    assertThat(run("--help").out).contains("disk", "Exit status:");
-    Said help = run("disk", "--help");
-    assertThat(help.status).isZero();
-    assertThat(help.out).contains("--pattern", "--election-timeout", "3   inconclusive");
-    Said nothing = run();
-    assertThat(nothing.status).isEqualTo(3);
-    assertThat(nothing.out).contains("Usage: etcd-probe");
   }
 
   private static Said run(String... arguments) {

@@ -33,8 +33,7 @@ public record PreflightMember(String name, List<String> hosts) {
     for (String part : text.split(",", -1)) {
       for (PreflightMember member : each(part.strip(), names)) {
         if (members.stream().anyMatch(other -> other.name.equals(member.name))) {
-          throw new PreflightException(
-              "'" + member.name + "' is there twice; name each member once");
+          throw new PreflightException("'" + member.name + "' is listed twice. Remove one.");
         }
         members.add(member);
       }

@@ -52,7 +52,7 @@ class PreflightMemberTest {
       delimiter = '|',
       value = {
         "a|is one member",
-        "a,a|is there twice",
+        "a,a|is listed twice",
         "a,|is no member",
         "a,=b|is no member",
         "a,b=|is no member",
@@ -63,7 +63,7 @@ class PreflightMemberTest {
         "a,=dns+etcd-peers|is no name",
         "a,b=dns+etcd-peers/10.0.0.1|is no name",
         "a,dns+nobody|'nobody' has no address",
-        "dns+etcd-peers,10.0.0.1|is there twice"
+        "dns+etcd-peers,10.0.0.1|is listed twice"
       })
   void shouldRefuseWhatIsNoMember(String text, String why) {
     assertThatThrownBy(() -> parse(text)).hasMessageContaining(why);

@@ -230,6 +230,6 @@ class ContainersIT {
 
   private static void checkEnded(String container) throws Exception {
     assertThat(podman.run("inspect", "--format={{.State.ExitCode}}", container)).isEqualTo("0");
-    assertThat(podman.run("logs", container)).contains("etcd-probe: ending");
+    assertThat(podman.run("logs", container)).contains("etcd-probe: shutting down");
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The distribution, if a copy has lost a part of it. */
 class CopyIT {
 
-  private static final String COMPLAINT = "starts without ";
+  private static final String COMPLAINT = "startup cache ";
 
   @Test
   void shouldSayThatACopyWithoutItsTimesIsTheLarger(@TempDir Path directory) throws Exception {

@@ -142,7 +142,7 @@ class ImageIT {
         .contains("etcd-probe 0.1.0")
         .contains("probe of /probe: running")
         .contains("ended with 0")
-        .doesNotContain("is writable", "starts without", "Picked up");
+        .doesNotContain("is writable", "startup cache", "Picked up");
     try (Stream<Path> left = Files.list(probed)) {
       assertThat(left).isEmpty();
     }

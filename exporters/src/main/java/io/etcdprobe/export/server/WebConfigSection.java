@@ -58,7 +58,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
         String suggestion = SpellingSuggestion.suggestion(entry.key(), known);
         String others =
             suggestion.isEmpty() ? "; known are " + String.join(", ", known) : suggestion;
-        fault(entry, notTaken.getOrDefault(entry.key(), "is not a key" + others));
+        fault(entry, notTaken.getOrDefault(entry.key(), "unknown key" + others));
       }
     }
   }

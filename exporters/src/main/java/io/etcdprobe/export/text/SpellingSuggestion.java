@@ -2,6 +2,7 @@ package io.etcdprobe.export.text;
 
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Suggests the correct spelling of a word. */
 public final class SpellingSuggestion {
@@ -10,8 +11,13 @@ public final class SpellingSuggestion {
 
   private SpellingSuggestion() {}
 
-  /** {@code "; did you mean 'interval'?"}, or empty if no candidate is near. */
+  /** Returns {@code ". Did you mean 'interval'?"}, or an empty string if no candidate is close. */
   public static String suggestion(String word, Collection<String> candidates) {
+    return closest(word, candidates).map(best -> ". Did you mean '" + best + "'?").orElse("");
+  }
+
+  /** Returns the candidate that the word is probably a misspelling of. */
+  public static Optional<String> closest(String word, Collection<String> candidates) {
     String best = "";
     int least = Integer.MAX_VALUE;
     for (String candidate : candidates) {
@@ -21,7 +27,7 @@ public final class SpellingSuggestion {
         best = candidate;
       }
     }
-    return least <= Math.max(2, best.length() / 3) ? "; did you mean '" + best + "'?" : "";
+    return least <= Math.max(2, best.length() / 3) ? Optional.of(best) : Optional.empty();
   }
 
   /**

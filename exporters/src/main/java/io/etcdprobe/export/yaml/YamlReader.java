@@ -139,7 +139,7 @@ public final class YamlReader {
       if (before == null) {
         entries.add(new Entry(name.line(), scalar.text(), value));
       } else {
-        faults.add(name.line(), path, "is in line " + before + " already; give it once");
+        faults.add(name.line(), path, "already set in line " + before + ". Remove one.");
       }
     }
     parser.getEvent();

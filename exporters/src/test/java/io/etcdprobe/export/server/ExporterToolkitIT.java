@@ -108,7 +108,7 @@ class ExporterToolkitIT {
         wrong("tls_server_config: {cert_file: null, key_file: tls.key}\n", "needs cert_file"),
         wrong("tls_server_config: {cert: '', key_file: tls.key}\n", "cert: is not accepted here"),
         wrong("tls_server_config: {cert_file: tls.crt, key: ''}\n", "key: is not accepted here"),
-        wrong("tls_server_config: {cert_files: tls.crt}\n", "did you mean 'cert_file'?"),
+        wrong("tls_server_config: {cert_files: tls.crt}\n", "Did you mean 'cert_file'?"),
         wrong("tls_server_config: {cert_file: [tls.crt], key_file: tls.key}\n", "one value"),
         wrong(tls("client_ca_file: tls.crt"), "is not used with client_auth_type NoClientCert"),
         wrong("tls_server_config: ''\n", "has to be keys"),
@@ -140,7 +140,7 @@ class ExporterToolkitIT {
                     ca,
                     "client_allowed_sans: [scraper.example]"),
                 "client_allowed_sans: is not accepted here"),
-            wrong(tls("client_auth_type: requireandverifyclientcert", ca), "did you mean"),
+            wrong(tls("client_auth_type: requireandverifyclientcert", ca), "Did you mean"),
             wrong(tls("client_auth_type: true"), "is not true; it is one of")));
   }
 
@@ -218,10 +218,10 @@ class ExporterToolkitIT {
         wrong(http("headers: {X-Frame-Options: DENY}"), "is deny or sameorigin, in small letters"),
         wrong(http("headers: {X-Frame-Options: ''}"), "is deny or sameorigin"),
         wrong(http("headers: {X-Content-Type-Options: sniff}"), "is nosniff"),
-        wrong(http("headers: {x-frame-options: deny}"), "did you mean 'X-Frame-Options'?"),
-        wrong(http("headers: {Server: mine}"), "headers.Server: is not a key"),
+        wrong(http("headers: {x-frame-options: deny}"), "Did you mean 'X-Frame-Options'?"),
+        wrong(http("headers: {Server: mine}"), "headers.Server: unknown key"),
         wrong(http("headers: {X-XSS-Protection: [1]}"), "has to be one value"),
-        wrong(http("header: {}"), "did you mean 'headers'?"));
+        wrong(http("header: {}"), "Did you mean 'headers'?"));
   }
 
   private static Stream<Case> limits() {
@@ -230,7 +230,7 @@ class ExporterToolkitIT {
         same("rate_limit: {interval: 0, burst: 0}\n", "plain"),
         same("rate_limit: {interval: 0s}\n", "plain"),
         refused("rate_limit: {interval: 1s, burst: 5}\n", "interval: is not accepted here"),
-        wrong("rate_limit: {intervall: 1s}\n", "did you mean 'interval'?"));
+        wrong("rate_limit: {intervall: 1s}\n", "Did you mean 'interval'?"));
   }
 
   private static Stream<Case> yaml() {
@@ -241,11 +241,11 @@ class ExporterToolkitIT {
         same(http("http2: false").replace("\n", "\r\n"), "plain"),
         refused("basic_auth_users: {}\n---\nelse: 1\n", "a second document begins here"),
         refused("basic_auth_users: &all {}\n", "anchors (&), references (*) and types (!)"),
-        refused(http("<<: {http2: true}"), "<<: is not a key"),
+        refused(http("<<: {http2: true}"), "<<: unknown key"),
         refused(users("a: !!str " + HASH), "anchors (&), references (*) and types (!)"),
         wrong("[]\n", "has to be keys"),
         wrong("Zm9v\nYmFy\n", "has to be keys"),
-        wrong("Basic_auth_users: {}\n", "did you mean 'basic_auth_users'?"),
+        wrong("Basic_auth_users: {}\n", "Did you mean 'basic_auth_users'?"),
         wrong("\tbasic_auth_users: {}\n", "is not YAML"));
   }
 

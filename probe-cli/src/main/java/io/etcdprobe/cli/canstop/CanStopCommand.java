@@ -1,12 +1,14 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.Choices;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
-import io.etcdprobe.cli.common.TextOrJson;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
@@ -35,6 +37,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,15 +52,22 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "can-stop",
     description = {
-      "Checks whether a member may be stopped now: will the cluster still accept writes?",
-      "",
-      "  etcd-probe can-stop m2 --endpoints 10.0.0.1:2379 && ssh m2 reboot",
-      "",
-      "Says yes only with proof. Usually takes 5 to 15 seconds. Only --hold stores anything in"
-          + " etcd.",
-      ""
+      "Check whether a member can be stopped without losing quorum.",
+      "Takes 5 to 15 seconds. Only --hold stores anything in etcd."
     },
-    exitCodeList = {"0:yes", "2:no", "3:unknown, or wrong usage"})
+    exitCodeList = {
+      "0:OK: the member can be stopped",
+      "2:CRITICAL: do not stop the member",
+      "3:UNKNOWN: there is no proof that it is safe, or a usage error"
+    })
+@CommandHelp(
+    task = CommandHelp.Task.OPERATE,
+    examples = {
+      "sudo etcd-probe can-stop && sudo reboot",
+      "etcd-probe can-stop m2 --endpoints 10.0.0.1:2379 --wait 10m && ssh m2 reboot",
+      "sudo etcd-probe can-stop --purpose upgrade=3.6.6"
+    },
+    options = {"--endpoints", "--purpose", "--wait", "--hold", "--release", "--format"})
 public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -64,33 +75,22 @@ public final class CanStopCommand extends ProbeCommand {
   private static final Set<String> OF_FLEETS = Set.of("--fleet", "--purpose", "--format");
 
   private static final Set<String> OF_SIDECARS =
-      Set.of(
-          "--sidecar",
-          "--purpose",
-          "--wait",
-          "--format",
-          "--cacert",
-          "--cert",
-          "--key",
-          "--server-name",
-          "--user",
-          "--password-file",
-          "--timeout");
+      Stream.concat(
+              Stream.of("--sidecar", "--purpose", "--wait", "--format"),
+              AccessOptions.CREDENTIALS.stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   @Parameters(
       paramLabel = "MEMBER",
       arity = "0..1",
-      description =
-          "the member's name, ID or one of its URLs (default: the member on this machine)")
+      description = "name, ID or URL (default: the member on this node)")
   private @Nullable String member;
 
   @Option(
       names = "--purpose",
       paramLabel = "PURPOSE",
       defaultValue = "restart",
-      description =
-          "why it is stopped: restart (or reboot), defrag, remove or upgrade=VERSION (default:"
-              + " ${DEFAULT-VALUE})")
+      description = "restart (default), defrag, remove or upgrade=VERSION")
   private String purpose;
 
   @Option(
@@ -98,7 +98,10 @@ public final class CanStopCommand extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "0s",
-      description = "longest time to wait for a yes; standard error shows the reason for the wait")
+      description = {
+        "wait this long for the stop to become safe",
+        "Standard error shows the reason for the wait."
+      })
   private Duration wait;
 
   @Mixin private final HoldOptions holding = new HoldOptions();
@@ -106,17 +109,20 @@ public final class CanStopCommand extends ProbeCommand {
   @Option(
       names = "--sidecar",
       paramLabel = "URL",
-      description =
-          "have the sidecar at this address (http://127.0.0.1:9579) take the readings;"
-              + " certificates and user are then for the sidecar")
+      description = {
+        "ask the sidecar at this URL instead of etcd",
+        "For example http://127.0.0.1:9579. The certificates and the user then apply to the"
+            + " sidecar."
+      })
   private @Nullable String sidecar;
 
   @Option(
       names = "--fleet",
       paramLabel = "FILE|DIR",
-      description =
-          "list the answers for all members of the clusters in FILE, or in the files in DIR, and"
-              + " exit with the status of the worst")
+      description = {
+        "check all members of the clusters in a fleet file",
+        "Exits with the worst status."
+      })
   private @Nullable Path fleet;
 
   @Mixin
@@ -126,7 +132,7 @@ public final class CanStopCommand extends ProbeCommand {
 
   @Mixin private final AccessOptions access = new AccessOptions();
 
-  @Mixin private final TextOrJson format = new TextOrJson();
+  @Mixin private final FormatOption format = FormatOption.textOrJson();
 
   @Spec private CommandSpec command;
 
@@ -138,7 +144,7 @@ public final class CanStopCommand extends ProbeCommand {
     CarrierWatchdog.start();
     StopSignals.handle(stop::countDown, () -> {});
     if (member != null && member.isBlank()) {
-      throw new UsageException("MEMBER is empty; give the member's name, ID or URL");
+      throw new UsageException("MEMBER is empty. Pass the member's name, ID or URL.");
     }
     if (fleet != null) {
       refuseBeside("--fleet", OF_FLEETS);
@@ -172,11 +178,11 @@ public final class CanStopCommand extends ProbeCommand {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!allowed.contains(given.longestName())) {
         throw new UsageException(
-            given.longestName() + " has no effect with " + option + "; leave out one of them");
+            given.longestName() + " has no effect with " + option + ". Remove one of them.");
       }
     }
     if (member != null && fleet != null) {
-      throw new UsageException("--fleet lists all members; leave out " + member);
+      throw new UsageException("--fleet checks all members. Remove '" + member + "'.");
     }
   }
 
@@ -184,7 +190,13 @@ public final class CanStopCommand extends ProbeCommand {
     try {
       return StopPurpose.parse(purpose);
     } catch (IllegalArgumentException refused) {
-      throw new UsageException("--purpose: " + refused.getMessage());
+      throw new UsageException(
+          "--purpose: "
+              + (purpose.startsWith("upgrade=")
+                  ? refused.getMessage()
+                  : Choices.invalid(
+                      purpose,
+                      List.of("restart", "reboot", "defrag", "remove", "upgrade=VERSION"))));
     }
   }
 
@@ -194,7 +206,7 @@ public final class CanStopCommand extends ProbeCommand {
     // Another machine's address may be a load balancer's, which leads to any member.
     if (member == null && !LocalEndpoint.here(ClientUrl.of(first))) {
       throw new UsageException(
-          "no endpoint is on this machine, so name the member: etcd-probe can-stop MEMBER");
+          "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
     }
     WatchOptions options =
         new WatchOptions(

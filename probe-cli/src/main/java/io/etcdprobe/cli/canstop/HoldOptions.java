@@ -23,29 +23,27 @@ final class HoldOptions {
       names = "--hold",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description =
-          "after a yes, refuse stops of all other members for this time (30s to 1d), or until"
-              + " --release")
+      description = {"if safe, block stops of other members for this long", "From 30s to 1d."})
   private @Nullable Duration time;
 
-  @Option(names = "--release", description = "release the hold, once the member is back")
+  @Option(names = "--release", description = "end the hold when the member is back")
   private boolean release;
 
   @Option(
       names = "--holder",
       paramLabel = "NAME",
-      description = "name that other callers see (default: this host's)")
+      description = "name that other callers see (default: the host name)")
   private @Nullable String holder;
 
   void check() throws UsageException {
     if (release && time != null) {
-      throw new UsageException("--hold and --release exclude each other; leave out one");
+      throw new UsageException("--hold and --release cannot be used together. Remove one.");
     }
     if (time != null && (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0)) {
-      throw new UsageException("--hold: give 30s to 1d");
+      throw new UsageException("--hold must be between 30s and 1d.");
     }
     if (holder != null && holder.isBlank()) {
-      throw new UsageException("--holder is empty; give a name");
+      throw new UsageException("--holder is empty. Pass a name.");
     }
   }
 

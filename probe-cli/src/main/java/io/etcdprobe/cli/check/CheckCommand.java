@@ -1,12 +1,14 @@
 package io.etcdprobe.cli.check;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,11 +46,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Checks the etcd on this node in about five seconds. It stores nothing in etcd.",
-      "On a machine without etcd, it checks the machine as a future member.",
-      ""
+      "Check the etcd on this node, or a remote cluster, in 5 seconds.",
+      "Stores nothing in etcd. Without etcd, checks the machine as a future member."
     },
-    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN, or wrong usage"})
+    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
+@CommandHelp(
+    task = CommandHelp.Task.DIAGNOSE,
+    examples = {
+      "sudo etcd-probe check # finds etcd and its certificates",
+      "sudo etcd-probe check --output ticket.html # also saves a page for a ticket",
+      "etcd-probe check --endpoints 10.0.0.1:2379 # checks a remote cluster"
+    },
+    options = {"--endpoints", "--cacert", "--cert", "--key", "--output", "--format", "--verbose"})
 public final class CheckCommand extends ProbeCommand {
 
   private static final Duration LONGEST = Duration.ofSeconds(10);
@@ -57,20 +67,10 @@ public final class CheckCommand extends ProbeCommand {
       Set.of("--fleet", "--duration", "--format", "--no-color", "--verbose");
 
   private static final Set<String> WITH_SIDECAR =
-      Set.of(
-          "--sidecar",
-          "--local",
-          "--format",
-          "--output",
-          "--no-color",
-          "--verbose",
-          "--cacert",
-          "--cert",
-          "--key",
-          "--server-name",
-          "--user",
-          "--password-file",
-          "--timeout");
+      Stream.concat(
+              Stream.of("--sidecar", "--local", "--format", "--output", "--no-color", "--verbose"),
+              AccessOptions.CREDENTIALS.stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
 
@@ -78,7 +78,7 @@ public final class CheckCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "how long to check at most (default: 10s)")
+      description = "longest time to check (default: 10s)")
   private @Nullable Duration duration;
 
   @Option(
@@ -87,19 +87,16 @@ public final class CheckCommand extends ProbeCommand {
       description = "also save the result as .html, .md or .json")
   private @Nullable Path output;
 
-  @Option(
-      names = "--format",
-      paramLabel = Format.NAMES,
-      defaultValue = "text",
-      description = "what to print (default: ${DEFAULT-VALUE})")
-  private Format format;
+  @Mixin private final FormatOption format = FormatOption.all();
 
   @Option(
       names = "--sidecar",
       paramLabel = "URL",
-      description =
-          "print the latest report of a sidecar instead; certificates and user are then for the"
-              + " sidecar")
+      description = {
+        "print a sidecar's latest result instead",
+        "For example http://127.0.0.1:9579. The certificates and the user then apply to the"
+            + " sidecar."
+      })
   private @Nullable String sidecar;
 
   @Option(
@@ -110,7 +107,7 @@ public final class CheckCommand extends ProbeCommand {
   @Option(
       names = "--fleet",
       paramLabel = "FILE|DIR",
-      description = "check all clusters that a file or directory lists")
+      description = "check the clusters listed in a file or directory")
   private @Nullable Path fleet;
 
   @Mixin private final Display display = new Display();
@@ -130,14 +127,16 @@ public final class CheckCommand extends ProbeCommand {
       allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
     }
     if (duration != null) {
-      new OutputAudience(format).checkTime(duration, "use --duration 3s, or better --sidecar");
+      new OutputAudience(format.get())
+          .checkTime(duration, "Use --duration 3s, or better --sidecar.");
     }
     ClusterCheck check = new ClusterCheck(localOnly(), stop);
-    try (Deadline deadline = Deadline.start(format, stop::countDown, () -> knownSoFar(check));
+    try (Deadline deadline =
+            Deadline.start(format.get(), stop::countDown, () -> knownSoFar(check));
         ResultPage page = output == null ? null : ResultPage.create(output)) {
       CheckReport report = sidecar != null ? ask(sidecar) : check(check);
       deadline.answer(ExitStatus.of(report.status()));
-      format.print(report, display.style(), System.out);
+      format.get().print(report, display.style(), System.out);
       if (page != null) {
         page.write(report);
       }
@@ -152,7 +151,7 @@ public final class CheckCommand extends ProbeCommand {
     Settings settings = cluster.settings();
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
-        duration != null ? duration : format == Format.npd ? OutputAudience.HURRY : LONGEST;
+        duration != null ? duration : format.get() == Format.npd ? OutputAudience.HURRY : LONGEST;
     return check
         .run(cluster, settings, longest)
         .report(tool(), "at " + AccessOptions.uris(settings).getFirst().getAuthority());
@@ -167,16 +166,20 @@ public final class CheckCommand extends ProbeCommand {
 
   private int check(Path clusters) throws Exception {
     allowOnly(WITH_FLEET, "--fleet, whose files say how to reach each cluster");
-    if (new OutputAudience(format).monitors()) {
+    if (new OutputAudience(format.get()).monitors()) {
       throw new UsageException(
-          "--format " + format + " is the verdict on one cluster. Remove --fleet");
+          "--format " + format.get() + " reports on one cluster. Remove --fleet.");
     }
     StopSignals.handle(stop::countDown, () -> {});
     Duration length = duration != null ? duration : FLEET_ROUND.multipliedBy(2).plusSeconds(3);
     try {
       return ExitStatus.of(
           new FleetWatch(
-                  clusters, FLEET_ROUND, format == Format.json, true, !display.style().colour())
+                  clusters,
+                  FLEET_ROUND,
+                  format.get() == Format.json,
+                  true,
+                  !display.style().colour())
               .run(length, stop)
               .status());
     } catch (FaultsException refused) {
@@ -188,14 +191,14 @@ public final class CheckCommand extends ProbeCommand {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (Stream.of(given.names()).noneMatch(allowed::contains)) {
         throw new UsageException(
-            given.longestName() + " does not work with " + mode + ". Remove it");
+            given.longestName() + " does not work with " + mode + ". Remove it.");
       }
     }
   }
 
   /** A node's condition in node-problem-detector is only about that node. */
   private boolean localOnly() {
-    return local || format == Format.npd;
+    return local || format.get() == Format.npd;
   }
 
   private CheckResult knownSoFar(ClusterCheck check) {

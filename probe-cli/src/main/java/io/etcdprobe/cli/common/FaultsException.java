@@ -17,7 +17,7 @@ public final class FaultsException extends Exception {
   }
 
   private static String others(int count) {
-    return count == 0 ? "" : " (and " + count + " more: see --check-config)";
+    return count == 0 ? "" : " (" + count + " more; sidecar --check-config lists all errors)";
   }
 
   public List<String> faults() {

@@ -40,9 +40,6 @@ public enum Format {
   /** For node-problem-detector: one short line. */
   npd;
 
-  /** All formats, as the help of {@code --format} lists them. */
-  public static final String NAMES = "text|json|nagios|npd";
-
   private interface Printing {
     void run() throws IOException;
   }

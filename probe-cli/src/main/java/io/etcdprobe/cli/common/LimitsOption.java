@@ -33,7 +33,7 @@ public final class LimitsOption {
     List<String> parts = List.of(text.split(",", -1));
     if (parts.size() > 2) {
       throw new UsageException(
-          option + ": '" + text + "' has more than two limits; give SOFT or SOFT,HARD");
+          option + ": '" + text + "' has more than two limits. Use WARNING or WARNING,CRITICAL.");
     }
     try {
       double soft = value.applyAsDouble(parts.getFirst());
@@ -47,7 +47,10 @@ public final class LimitsOption {
       }
       if (largerIsWorse ? hard < soft : hard > soft) {
         throw new UsageException(
-            option + ": the hard limit of '" + text + "' is stricter than the soft one; swap them");
+            option
+                + ": the critical limit in '"
+                + text
+                + "' is stricter than the warning limit. Swap them.");
       }
       return new Limits(soft, hard);
     } catch (TypeConversionException malformed) {

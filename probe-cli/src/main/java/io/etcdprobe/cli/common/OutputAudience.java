@@ -91,7 +91,7 @@ public record OutputAudience(Format format) {
   public void checkTime(Duration planned, String instead) throws UsageException {
     if (format == Format.npd && planned.compareTo(HURRY) > 0) {
       throw new UsageException(
-          "--format npd must end within 5s, and this measures for %ss; %s"
+          "--format npd must finish within 5s, but this run takes %ss. %s"
               .formatted(planned.toSeconds(), instead));
     }
   }

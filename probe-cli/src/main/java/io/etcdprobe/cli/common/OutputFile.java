@@ -32,7 +32,10 @@ public final class OutputFile implements AutoCloseable {
    */
   public static OutputFile create(String option, Path path) throws UsageException {
     if (path.toString().isEmpty()) {
-      throw new UsageException(option + ": the name is empty; give that of a new file");
+      throw new UsageException(option + ": the file name is empty. Pass the name of a new file.");
+    }
+    if (path.toString().equals("-")) {
+      throw new UsageException(option + " needs a file name. To print JSON, use --format json.");
     }
     try {
       return new OutputFile(
@@ -44,12 +47,13 @@ public final class OutputFile implements AutoCloseable {
               LinkOption.NOFOLLOW_LINKS));
     } catch (FileAlreadyExistsException exists) {
       throw new UsageException(
-          option + ": " + path + " exists and is not overwritten; give a new name or remove it");
+          option + ": " + path + " already exists. Use another name, or remove the file.");
     } catch (NoSuchFileException missing) {
       throw new UsageException(
-          option + ": the directory of " + path + " does not exist; create it");
+          option + ": the directory of " + path + " does not exist. Create it first.");
     } catch (AccessDeniedException denied) {
-      throw new UsageException(option + ": " + path + " is not writable by this user");
+      throw new UsageException(
+          option + ": cannot create " + path + ": permission denied. Use another directory.");
     } catch (IOException failed) {
       throw new UsageException(option + ": cannot create " + path + ": " + failed.getMessage());
     }

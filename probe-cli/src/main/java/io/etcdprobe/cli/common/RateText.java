@@ -24,12 +24,12 @@ public final class RateText implements ITypeConverter<Double> {
     }
     if (!text.matches("[+-]?[0-9]{1,12}(\\.[0-9]{1,9})?")) {
       throw new TypeConversionException(
-          "'" + text + "' is not a rate; write a number per second, for example 150, or max");
+          "'" + text + "' is not a rate. Use a number per second, such as 150, or max.");
     }
     double rate = Double.parseDouble(text);
     if (rate < LEAST || rate > MOST) {
       throw new TypeConversionException(
-          "'" + text + "' is not between 0.001 and 1000000 per second; for no pacing write max");
+          "'" + text + "' is not between 0.001 and 1000000 per second. Use max for no limit.");
     }
     return rate;
   }

@@ -48,7 +48,7 @@ public final class ResultFile {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
       if (bytes.length > LARGEST_BYTES) {
-        throw new ResultException("it has more than 16 MiB, and no result is as large");
+        throw new ResultException("it is larger than 16 MiB, so it is not a result of etcd-probe");
       }
       if (bytes.length == 0) {
         throw new ResultException("it is empty");
@@ -57,7 +57,7 @@ public final class ResultFile {
     } catch (NoSuchFileException missing) {
       throw new UsageException(file + " does not exist");
     } catch (AccessDeniedException denied) {
-      throw new UsageException(file + " is not readable by this user");
+      throw new UsageException("cannot read " + file + ": permission denied. Run with sudo.");
     } catch (IOException failed) {
       throw new UsageException(
           file + (Files.isDirectory(file) ? " is a directory" : ": " + failed.getMessage()));

@@ -23,7 +23,7 @@ public final class SizeText implements ITypeConverter<Long> {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'" + text + "' is not a size; write for example 512, 4k or 64MiB");
+          "'" + text + "' is not a size. Use a value such as 512, 4k or 64MiB.");
     }
     BigDecimal bytes =
         new BigDecimal(matcher.group(1)).multiply(factor(matcher.group(2), matcher.group(3)));

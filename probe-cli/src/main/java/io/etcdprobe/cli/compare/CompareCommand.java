@@ -1,10 +1,11 @@
 package io.etcdprobe.cli.compare;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultFile;
 import io.etcdprobe.cli.common.Screen;
-import io.etcdprobe.cli.common.TextOrJson;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.disk.DiskReport;
@@ -25,20 +26,21 @@ import picocli.CommandLine.Parameters;
 /** {@code etcd-probe compare}: compares disks by the results of {@code disk}. */
 @Command(
     name = "compare",
-    description = {
-      "Compares disks: which one is better, by how much, and whether that is more than chance.",
-      "",
-      "  etcd-probe disk --output before.json /var/lib/etcd",
-      "  etcd-probe disk --output after.json /mnt/new",
-      "  etcd-probe compare before.json after.json",
-      ""
-    },
+    description = {"Compare saved disk results and tell which disk is better."},
     exitCodeList = {
-      "0:compared; with --fail-if worse: no disk is worse than the first",
-      "2:with --fail-if worse: a disk is worse than the first",
-      "3:wrong usage, or the results cannot be compared; with --fail-if worse also: the runs are"
-          + " too short to decide, or the processors were too busy"
+      "0:OK: the results were compared, and with --fail-if no disk is worse than the first",
+      "2:CRITICAL: with --fail-if, a disk is worse than the first",
+      "3:UNKNOWN: the results cannot be compared, or a usage error. With --fail-if, also when the"
+          + " runs were too short or the CPUs too busy to decide"
     })
+@CommandHelp(
+    task = CommandHelp.Task.TEST,
+    examples = {
+      "sudo etcd-probe disk --output old.json /var/lib/etcd",
+      "sudo etcd-probe disk --output new.json /mnt/new",
+      "etcd-probe compare old.json new.json"
+    },
+    options = {"--fail-if", "--format"})
 public final class CompareCommand extends ProbeCommand {
 
   private static final int MOST = 20;
@@ -52,18 +54,16 @@ public final class CompareCommand extends ProbeCommand {
   @Parameters(
       paramLabel = "FILE",
       arity = "1..*",
-      description =
-          "JSON of etcd-probe disk, two files or more; the first is the reference, for example the"
-              + " present disk")
+      description = "2 to 20 results of disk; the first is the baseline")
   private List<Path> files;
 
   @Option(
       names = "--fail-if",
       paramLabel = "worse",
-      description = "exit with status 2 if a disk is significantly worse than the first")
+      description = "exit with 2 if a disk is clearly worse than the first")
   private @Nullable Failure failure;
 
-  @Mixin private final TextOrJson format = new TextOrJson();
+  @Mixin private final FormatOption format = FormatOption.textOrJson();
 
   @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
   private boolean noColor;
@@ -81,8 +81,8 @@ public final class CompareCommand extends ProbeCommand {
     if (files.size() < 2 || files.size() > MOST) {
       throw new UsageException(
           files.size() < 2
-              ? files.getFirst() + " is one result; give two or more"
-              : files.size() + " results are too many; give " + MOST + " at most");
+              ? "only one result to compare. Pass two or more files."
+              : "too many results. Pass at most " + MOST + " files.");
     }
     List<String> names = new ArrayList<>();
     List<DiskReport> results = new ArrayList<>();

@@ -1,9 +1,11 @@
 package io.etcdprobe.cli.disk;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.RateText;
@@ -39,23 +41,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "disk",
     description = {
-      "Measures the disk under DIR: writes to it as etcd would, and gives a verdict.",
-      "",
-      "Writes only new files in a new directory, and always removes them.",
-      ""
+      "Test whether a disk is fast enough for etcd.",
+      "Writes as etcd does for up to 2 minutes, then removes its files."
     },
     footer = {
-      "",
-      "Durations carry a unit (250ms, 8s, 5m, 2h), sizes may (512, 4k, 64MiB; k, m and g are powers"
-          + " of 1024, kB, MB and GB of 1000). A limit is SOFT or SOFT,HARD: beyond the soft one is"
-          + " a warning, beyond the hard one a failure."
+      "A LIMIT is WARNING or WARNING,CRITICAL, for example 10ms,50ms. In sizes, k, m and g are"
+          + " powers of 1024, and kB, MB and GB are powers of 1000.",
+      "The connection options apply to the member of --like."
     },
     exitCodeList = {
-      "0:pass",
-      "1:warning: beyond a soft limit",
-      "2:fail: beyond a hard limit, or the disk answered with an error",
-      "3:inconclusive, wrong usage, or it could not be measured"
+      "0:OK",
+      "1:WARNING: a warning limit was exceeded",
+      "2:CRITICAL: a critical limit was exceeded, or the disk returned an error",
+      "3:UNKNOWN: too close to call, the disk could not be tested, or a usage error"
     })
+@CommandHelp(
+    task = CommandHelp.Task.TEST,
+    examples = {
+      "sudo etcd-probe disk /mnt/new # test an unused disk",
+      "sudo etcd-probe disk --no-burst /var/lib/etcd # beside a running member",
+      "etcd-probe disk --like 10.0.0.1:2379 . # with that member's load"
+    },
+    options = {"--duration", "--no-burst", "--like", "--output", "--format"})
 public final class DiskCommand extends ProbeCommand {
 
   private static final double ETCD_RATE = 150;
@@ -74,7 +81,7 @@ public final class DiskCommand extends ProbeCommand {
       paramLabel = "DIR",
       defaultValue = ".",
       arity = "0..1",
-      description = "directory on the disk etcd will use (default: the current one)")
+      description = "directory on the disk (default: the current one)")
   private Path directory;
 
   @Option(
@@ -84,10 +91,10 @@ public final class DiskCommand extends ProbeCommand {
       defaultValue = "etcd",
       description = {
         "how to write (default: ${DEFAULT-VALUE})",
-        "etcd    paced WAL appends and fdatasync, segment cuts, bbolt commits beside them",
-        "fio     the well-known fio recipe: 22 MiB back to back, fdatasync after each write",
-        "dsync   sequential writes with O_DSYNC",
-        "direct  sequential writes with O_DIRECT and O_DSYNC"
+        "etcd: WAL appends with fdatasync at a fixed rate, segment cuts, and bbolt commits",
+        "fio: the well-known fio test, 22 MiB with fdatasync after each write",
+        "dsync: sequential writes with O_DSYNC",
+        "direct: sequential writes with O_DIRECT and O_DSYNC"
       })
   private WritePattern pattern;
 
@@ -95,15 +102,14 @@ public final class DiskCommand extends ProbeCommand {
       names = "--rate",
       paramLabel = "N|max",
       converter = RateText.class,
-      description =
-          "writes per second, open loop, or max (default: 150 for etcd, max for the others)")
+      description = "writes per second (default: 150 for the etcd pattern, otherwise max)")
   private @Nullable Double rate;
 
   @Option(
       names = "--size",
       paramLabel = "BYTES",
       converter = SizeText.class,
-      description = "payload of one write (default: 2300, or that of --like)")
+      description = "size of one write (default: 2300, or from --like)")
   private @Nullable Long size;
 
   @Mixin private final LikeOptions like = new LikeOptions();
@@ -112,57 +118,45 @@ public final class DiskCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description =
-          "how long to measure at most (default: 100s, 50s with --full, no limit with --count)")
+      description = {
+        "longest time to measure (default: 100s)",
+        "The default is 50s with --full, and unlimited with --count."
+      })
   private @Nullable Duration duration;
 
-  @Option(
-      names = "--count",
-      paramLabel = "N",
-      description = "measure exactly this many writes (default: no limit)")
+  @Option(names = "--count", paramLabel = "N", description = "measure exactly this many writes")
   private @Nullable Long count;
 
-  @Option(
-      names = "--full",
-      description =
-          "measure for the whole --duration; without it the run ends when the verdict is certain")
+  @Option(names = "--full", description = "do not stop early when the result is certain")
   private boolean full;
 
   @Option(
       names = "--no-burst",
-      description =
-          "no writes back to back (10s at most), which disturb a member on the same disk; then a"
-              + " cap on writes is not detected, and a good disk takes longer to pass")
+      description = {
+        "skip the full-speed phase, which disturbs etcd",
+        "That phase takes up to 10s. Without it, an IOPS limit is not detected, and a good disk"
+            + " takes longer to pass."
+      })
   private boolean noBurst;
 
   @Option(
       names = "--warmup",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description =
-          "how long to write before measuring (default: 2s; for fio 0s, as it writes its file only"
-              + " once)")
+      description = "time to write before measuring (default: 2s, or 0s for the fio pattern)")
   private @Nullable Duration warmup;
 
-  @Mixin
-  private final TimingOptions timing =
-      new TimingOptions("the cluster's NAME (default: that of --like, else DEFAULT)");
+  @Mixin private final TimingOptions timing = new TimingOptions();
 
   @Option(
       names = "--members",
       paramLabel = "N",
-      description =
-          "voting members of the cluster, for the forecast (default: that of --like, else 3)")
+      description = "number of voting members (default: 3, or from --like)")
   private @Nullable Integer members;
 
   @Mixin private final DiskLimitOptions limits = new DiskLimitOptions();
 
-  @Option(
-      names = "--format",
-      paramLabel = Format.NAMES,
-      defaultValue = "text",
-      description = "what to print (default: ${DEFAULT-VALUE})")
-  private Format format;
+  @Mixin private final FormatOption format = FormatOption.all();
 
   @Mixin private final DiskFiles files = new DiskFiles();
 
@@ -171,13 +165,14 @@ public final class DiskCommand extends ProbeCommand {
 
   @Override
   public Integer call() throws Exception {
-    if (format == Format.npd) {
+    if (format.get() == Format.npd) {
       hurry();
     }
     DiskOptions options = options();
     Stop stop = new Stop();
-    try (Deadline deadline = Deadline.start(format, stop::request, () -> stop.known(options));
-        DiskOutput output = DiskOutput.open(format, files, noColor)) {
+    try (Deadline deadline =
+            Deadline.start(format.get(), stop::request, () -> stop.known(options));
+        DiskOutput output = DiskOutput.open(format.get(), files, noColor)) {
       StopSignals.handle(stop::request, () -> output.interrupted(stop.removeFiles()));
       try (DiskRun run = stop.follow(DiskRun.open(options, Version.number()))) {
         output.before(run);
@@ -236,26 +231,25 @@ public final class DiskCommand extends ProbeCommand {
     pattern = given.hasMatchedOption("--pattern") ? pattern : WritePattern.DSYNC;
     warmup = warmup == null && pattern != WritePattern.FIO ? Duration.ofMillis(500) : warmup;
     duration = duration == null ? Duration.ofMillis(2500) : duration;
-    new OutputAudience(format)
+    new OutputAudience(format.get())
         .checkTime(
             like.readingTime().plus(warmup()).plus(duration).plus(burst()),
-            "give less --duration and --warmup, and no --like");
+            "Shorten --duration and --warmup, and do not use --like.");
   }
 
   private DiskOptions options() throws Exception {
     if (directory.toString().isEmpty()) {
-      throw new UsageException("DIR is empty; give a directory, or . for the current one");
+      throw new UsageException("DIR is empty. Pass a directory, or . for the current one.");
     }
     like.check(rate != null, pattern);
     if (noBurst && ratePerSecond() == RateText.MAX) {
       throw new UsageException(
-          "--no-burst: this run writes back to back all the time; leave it out, or give a --rate");
+          "--no-burst conflicts with writing at full speed. Remove it, or set --rate.");
     }
     int bytes =
         size == null
             ? SIZE
-            : upTo(
-                DiskOptions.MAX_SIZE, "--size", size, " bytes", "the largest request etcd takes");
+            : upTo(DiskOptions.MAX_SIZE, "--size", size, " bytes", "etcd's largest request");
     long nanos = checkedDuration();
     long writes = checkedCount();
     int voters =
@@ -266,7 +260,7 @@ public final class DiskCommand extends ProbeCommand {
                 "--members",
                 members,
                 "",
-                "the largest cluster that etcd advises");
+                "the largest recommended cluster");
     limits.bounds(ElectionTiming.DEFAULT);
     if (timing.complete()) {
       timing.or(ElectionTiming.DEFAULT);
@@ -321,7 +315,7 @@ public final class DiskCommand extends ProbeCommand {
       throws UsageException {
     if (given < 1 || given > most) {
       throw new UsageException(
-          option + ": " + given + unit + " is not between 1 and " + most + ", " + meaning);
+          option + " must be between 1 and " + most + unit + " (" + meaning + ").");
     }
     return (int) given;
   }
@@ -336,7 +330,7 @@ public final class DiskCommand extends ProbeCommand {
       return count != null ? 0 : full ? ENOUGH.toNanos() : DURATION.toNanos();
     }
     if (duration.isZero()) {
-      throw new UsageException("--duration: 0 measures nothing; give for example 60s");
+      throw new UsageException("--duration must be more than 0, for example 60s.");
     }
     return duration.toNanos();
   }
@@ -346,11 +340,10 @@ public final class DiskCommand extends ProbeCommand {
       return 0;
     }
     if (full) {
-      throw new UsageException(
-          "--full and --count: --count measures that many writes anyway; give one of the two");
+      throw new UsageException("--full has no effect with --count. Remove one of them.");
     }
     if (count < 1) {
-      throw new UsageException("--count: " + count + " measures nothing; give 1 or more");
+      throw new UsageException("--count must be 1 or more.");
     }
     return count;
   }

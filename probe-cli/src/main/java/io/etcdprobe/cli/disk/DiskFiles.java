@@ -23,15 +23,15 @@ import picocli.CommandLine.Option;
 final class DiskFiles implements AutoCloseable {
 
   @Option(
-      names = "--output",
+      names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "write the JSON to a new FILE as well")
+      description = "also save the result as JSON in a new file")
   private @Nullable Path output;
 
   @Option(
       names = "--hdr",
       paramLabel = "FILE",
-      description = "write an HdrHistogram log to a new FILE, a line a second for each phase")
+      description = "also save an HdrHistogram log in a new file")
   private @Nullable Path hdr;
 
   private @Nullable OutputFile json;

@@ -16,27 +16,28 @@ final class DiskLimitOptions {
   @Option(
       names = "--max-fsync-p99",
       paramLabel = "LIMIT",
-      description = "of the WAL's fdatasync (default: 10ms,50ms)")
+      description = "p99 of WAL fdatasync (default: 10ms,50ms)")
   private @Nullable String fsyncLimits;
 
   @Option(
       names = "--max-commit-p99",
       paramLabel = "LIMIT",
-      description = "of bbolt's commit (default: 25ms,100ms)")
+      description = "p99 of bbolt commits (default: 25ms,100ms)")
   private @Nullable String commitLimits;
 
   @Option(
       names = "--min-iops",
       paramLabel = "LIMIT",
-      description = "durable writes per second, one after the other (default: 500,50)")
+      description = "sequential durable writes per second (default: 500,50)")
   private @Nullable String iopsLimits;
 
   @Option(
       names = "--max-stall",
       paramLabel = "LIMIT",
-      description =
-          "longest stall (default: the heartbeat interval H, then (E-1)H, E being the election"
-              + " timeout in heartbeats)")
+      description = {
+        "longest stall (default: 100ms,900ms)",
+        "The default follows the heartbeat interval and the election timeout."
+      })
   private @Nullable String stallLimits;
 
   /**

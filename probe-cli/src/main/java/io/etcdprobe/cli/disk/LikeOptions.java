@@ -37,27 +37,24 @@ final class LikeOptions {
 
   @Option(
       names = "--like",
-      paramLabel = "ENDPOINT",
-      description =
-          "copy the load of this live member: rate, size and timing. Shows whether the disk would"
-              + " carry that cluster")
+      paramLabel = "URL",
+      description = "copy this member's write rate, size and timing")
   private @Nullable String endpoint;
 
   @Option(
-      names = "--like-for",
+      names = "--like-duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "how long to measure the load of --like (default: 10s)")
+      description = "time to sample the load of --like (default: 10s)")
   private @Nullable Duration length;
 
   @Option(
       names = "--scale",
       paramLabel = "N",
-      description = "multiplies the rate of --like (default: 1)")
+      description = "multiply the rate of --like (default: 1)")
   private @Nullable Double scale;
 
-  @Mixin
-  private final AccessOptions access = new AccessOptions("%nTo reach the member of --like:%n");
+  @Mixin private final AccessOptions access = new AccessOptions();
 
   /** How long the member is read; 0 without one. */
   Duration readingTime() {
@@ -75,37 +72,35 @@ final class LikeOptions {
       return;
     }
     if (length != null && length.compareTo(SHORTEST_READ) < 0) {
-      throw new UsageException("--like-for: so short a time shows no load; give 1s or more");
+      throw new UsageException("--like-duration must be 1s or more.");
     }
     if (rated) {
-      throw new UsageException(
-          "--like and --rate: --like takes the rate from the member; give one, or --scale");
+      throw new UsageException("--like copies the member's rate. Use --scale instead of --rate.");
     }
     if (pattern != WritePattern.ETCD) {
-      throw new UsageException("--like writes as etcd does; leave out --pattern");
+      throw new UsageException("--like always uses the etcd pattern. Remove --pattern.");
     }
     if (scale != null && !(scale > 0 && scale <= MOST_SCALE)) {
-      throw new UsageException("--scale: give a number above 0, " + MOST_SCALE + " at most");
+      throw new UsageException("--scale must be more than 0 and at most " + MOST_SCALE + ".");
     }
   }
 
   private void checkUnused() throws UsageException {
     if (scale != null) {
-      throw new UsageException("--scale multiplies the rate of --like; give --like as well");
+      throw new UsageException("--scale needs --like.");
     }
     if (length != null) {
-      throw new UsageException("--like-for belongs to --like; give --like as well");
+      throw new UsageException("--like-duration needs --like.");
     }
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
-      if (given.group() != null) {
-        throw new UsageException(
-            given.longestName() + " is to reach the member of --like; give --like as well");
+      if (AccessOptions.contains(given)) {
+        throw new UsageException(given.longestName() + " needs --like.");
       }
     }
   }
 
   /**
-   * Reads the member for {@code --like-for}. Returns null without {@code --like}.
+   * Reads the member for {@code --like-duration}. Returns null without {@code --like}.
    *
    * @throws ProbeException if it cannot be read, or has no load
    */
@@ -118,7 +113,7 @@ final class LikeOptions {
     Settings settings = access.settings(endpoint, "--like");
     List<URI> uris = AccessOptions.uris(settings);
     if (uris.size() > 1) {
-      throw new UsageException("--like: give one member");
+      throw new UsageException("--like takes one endpoint. Remove the others.");
     }
     try (MemberSources sources = access.sources(settings);
         MemberSource member = sources.source(uris.getFirst())) {
@@ -127,7 +122,7 @@ final class LikeOptions {
               .read(member, uris.getFirst(), readingTime().toNanos(), scale == null ? 1 : scale);
       CopiedLoad load = read.answer();
       if (load == null) {
-        String why = read.error() == null ? "no answer" : read.error().text();
+        String why = read.error() == null ? "no response" : read.error().text();
         throw new ProbeException("--like: " + why);
       }
       return inRange(load);
@@ -141,7 +136,7 @@ final class LikeOptions {
       throw new UsageException(
           "--like: "
               + load.ratePerSecond()
-              + " writes per second are not between 0.001 and 1000000; give another --scale");
+              + " writes per second is not between 0.001 and 1000000. Change --scale.");
     }
     return load;
   }

@@ -1,8 +1,9 @@
 package io.etcdprobe.cli.disk;
 
+import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.core.disk.WritePattern;
 import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -14,13 +15,10 @@ final class PatternText implements ITypeConverter<WritePattern> {
     return Arrays.stream(WritePattern.values())
         .filter(pattern -> pattern.key().equalsIgnoreCase(text))
         .findFirst()
-        .orElseThrow(() ->
-            new TypeConversionException("'" + text + "' is not a pattern; give one of " + names()));
+        .orElseThrow(() -> new TypeConversionException(Choices.invalid(text, names())));
   }
 
-  private static String names() {
-    return Arrays.stream(WritePattern.values())
-        .map(WritePattern::key)
-        .collect(Collectors.joining(", "));
+  private static List<String> names() {
+    return Arrays.stream(WritePattern.values()).map(WritePattern::key).toList();
   }
 }

@@ -1,7 +1,8 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
-import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.Screen;
@@ -33,21 +34,29 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Reads what is left of an incident and reports which member caused it, why, and how sure that"
-          + " is.",
+      "Find the cause of a past incident in logs and metrics.",
+      "Pass the logs of all members if you can.",
       "",
-      "Sources are logs of etcd 3.4 to 3.7, as they are or behind what journald, kubectl, Docker or"
-          + " syslog put before each line; metrics (promtool tsdb dump-openmetrics, saved pages, or"
-          + " a Prometheus); events and JSON lines of etcd-probe; and folders of these, such as a"
-          + " must-gather. Give what there is of all members: the more, the surer.",
-      ""
+      "Reads logs of etcd 3.4 to 3.7, also from journald, kubectl, Docker or syslog. Reads metrics"
+          + " from Prometheus, from saved /metrics pages, and from promtool tsdb dump-openmetrics."
+          + " Also reads the events and recordings of etcd-probe, and directories such as a"
+          + " must-gather."
     },
+    footer = {"The connection options apply to Prometheus."},
     exitCodeList = {
-      "0:no incident, and the sources show a cluster that worked",
-      "1:a culprit is named; the leadership was not at stake",
-      "2:a culprit is named; the leadership was lost or at stake",
-      "3:nobody can be named, nothing shows whether there was an incident, or wrong usage"
+      "0:OK: the sources show a working cluster and no incident",
+      "1:WARNING: a cause was found, and the leadership was not at risk",
+      "2:CRITICAL: a cause was found, and the leadership was lost or at risk",
+      "3:UNKNOWN: no cause was found, the sources show too little, or a usage error"
     })
+@CommandHelp(
+    task = CommandHelp.Task.DIAGNOSE,
+    examples = {
+      "etcd-probe explain m1.log m2.log m3.log",
+      "journalctl -u etcd --since -3h | etcd-probe explain -",
+      "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
+    },
+    options = {"--from", "--to", "--prometheus", "--output", "--format"})
 public final class ExplainCommand extends ProbeCommand {
 
   private static final String STANDARD_INPUT = "-";
@@ -56,20 +65,19 @@ public final class ExplainCommand extends ProbeCommand {
   @Parameters(
       paramLabel = "SOURCE",
       arity = "0..*",
-      description =
-          "files, folders, tar or zip archives; also .gz, .zst and .xz; - for standard input")
+      description = {
+        "file, directory, archive, or - for standard input",
+        "Archives are tar or zip. Files can be compressed as .gz, .zst or .xz."
+      })
   private List<String> sources = List.of();
 
   @Option(
       names = "--from",
       paramLabel = "TIME",
-      description = "leave out what was before: 2026-12-01T06:30, 06:30, or 3h for so long ago")
+      description = "start, such as 2026-12-01T06:30, 06:30 or 3h (ago)")
   private @Nullable String from;
 
-  @Option(
-      names = "--to",
-      paramLabel = "TIME",
-      description = "leave out what was after (default: now)")
+  @Option(names = "--to", paramLabel = "TIME", description = "end (default: now)")
   private @Nullable String to;
 
   @Option(
@@ -77,27 +85,19 @@ public final class ExplainCommand extends ProbeCommand {
       paramLabel = "ZONE",
       defaultValue = "UTC",
       description =
-          "of times that name none, here and in logs, and of the output (default:"
-              + " ${DEFAULT-VALUE})")
+          "time zone for the output, and for times without one (default: ${DEFAULT-VALUE})")
   private String zone = "UTC";
 
   @Mixin private final PrometheusOptions prometheus = new PrometheusOptions();
 
-  @Mixin
-  private final TimingOptions timing =
-      new TimingOptions("the cluster's NAME, if the logs do not show it (default: DEFAULT)");
+  @Mixin private final TimingOptions timing = new TimingOptions();
+
+  @Mixin private final FormatOption format = FormatOption.all();
 
   @Option(
-      names = "--format",
-      paramLabel = Format.NAMES,
-      defaultValue = "text",
-      description = "what to print (default: ${DEFAULT-VALUE})")
-  private Format format;
-
-  @Option(
-      names = "--output",
+      names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "write the JSON to a new FILE as well")
+      description = "also save the result as JSON in a new file")
   private @Nullable Path output;
 
   @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
@@ -106,7 +106,8 @@ public final class ExplainCommand extends ProbeCommand {
   @Override
   public Integer call() throws Exception {
     if (sources.isEmpty() && !prometheus.given()) {
-      throw new UsageException("nothing to read; give logs, metrics or folders, or --prometheus");
+      throw new UsageException(
+          "nothing to read. Pass log files, a directory, or --prometheus URL.");
     }
     ZoneId ofZone = zone();
     HistoryReader reader = new HistoryReader(given(ofZone, Instant.now()));
@@ -122,9 +123,10 @@ public final class ExplainCommand extends ProbeCommand {
         DocumentType.EXPLAIN.write(explanation, file.stream());
         file.keep();
       }
-      format.print(explanation, Screen.style(noColor), ofZone, System.out);
+      format.get().print(explanation, Screen.style(noColor), ofZone, System.out);
       if (System.out.checkError()) {
-        throw new ProbeException("standard output is closed or full");
+        throw new ProbeException(
+            "cannot print the result because standard output is closed or full");
       }
       return ExitStatus.of(explanation);
     } catch (SourceException | AccessException refused) {
@@ -142,9 +144,9 @@ public final class ExplainCommand extends ProbeCommand {
     } catch (NoSuchFileException missing) {
       throw new UsageException(source + " does not exist");
     } catch (AccessDeniedException denied) {
-      throw new UsageException(source + " is not readable by this user");
+      throw new UsageException("cannot read " + source + ": permission denied. Run with sudo.");
     } catch (IOException failed) {
-      throw new UsageException(source + " cannot be read: " + failed.getMessage());
+      throw new UsageException("cannot read " + source + ": " + failed.getMessage());
     }
   }
 
@@ -153,9 +155,9 @@ public final class ExplainCommand extends ProbeCommand {
       return ZoneId.of(zone);
     } catch (DateTimeException unknown) {
       throw new UsageException(
-          "--timezone: '"
+          "--timezone: unknown zone '"
               + zone
-              + "' is not known; write for example UTC, +02:00 or Europe/Berlin");
+              + "'. Use a value such as UTC, +02:00 or Europe/Berlin.");
     }
   }
 
@@ -163,16 +165,16 @@ public final class ExplainCommand extends ProbeCommand {
     Instant first = from == null ? null : TimeArgument.of("--from", from, ofZone, now);
     Instant last = to == null ? null : TimeArgument.of("--to", to, ofZone, now);
     if (first != null && !first.isBefore(last == null ? now : last)) {
-      throw new UsageException("--from: " + first + " is not before the end; give an earlier time");
+      throw new UsageException("--from: " + first + " is not before the end. Use an earlier time.");
     }
     if (prometheus.given()) {
       if (first == null) {
         throw new UsageException(
-            "--prometheus: sets where to look, not when; give --from as well, for example --from"
-                + " 3h");
+            "--prometheus needs a start time. Add --from, for example --from 3h.");
       }
       if (Duration.between(first, last == null ? now : last).compareTo(LONGEST_QUERY) > 0) {
-        throw new UsageException("--from: more than 31 days would burden the server; give fewer");
+        throw new UsageException(
+            "--from: a range of more than 31 days would overload Prometheus. Use a shorter one.");
       }
       last = last == null ? now : last;
     }
@@ -188,7 +190,7 @@ public final class ExplainCommand extends ProbeCommand {
       return Math.addExact(
           Math.multiplyExact(moment.getEpochSecond(), 1_000_000_000L), moment.getNano());
     } catch (ArithmeticException far) {
-      throw new UsageException(moment + " is not within a few hundred years of now");
+      throw new UsageException(moment + " is out of range. Check the year.");
     }
   }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.explain;
 
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
@@ -32,45 +33,50 @@ final class PrometheusOptions {
   @Option(
       names = "--prometheus",
       paramLabel = "URL",
-      description =
-          "read etcd's metrics from a Prometheus, or what answers as one; needs --from as well")
+      description = "read etcd's metrics from Prometheus (needs --from)")
   private @Nullable String url;
 
   @Option(
       names = "--select",
       paramLabel = "MATCHERS",
       defaultValue = "",
-      description = "only series with these labels, for example cluster=\"prod\"")
+      description = "read only series with these labels, such as cluster=\"prod\"")
   private String selector = "";
 
-  @Option(names = "--cacert", paramLabel = "FILE", description = "CA that signed its certificate")
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      description = "CA certificate to verify the server (PEM)")
   private @Nullable Path trustedCa;
 
   @Option(names = "--cert", paramLabel = "FILE", description = "client certificate (PEM)")
   private @Nullable Path certificate;
 
-  @Option(names = "--key", paramLabel = "FILE", description = "its key (PEM)")
+  @Option(names = "--key", paramLabel = "FILE", description = "client key (PEM)")
   private @Nullable Path key;
 
-  @Option(names = "--user", paramLabel = "NAME", description = "user, if it wants one")
+  @Option(names = AccessOptions.INSECURE, description = "accept any server certificate (not safe)")
+  private boolean insecure;
+
+  @Option(names = "--user", paramLabel = "NAME", description = "user name")
   private @Nullable String user;
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "file whose first line is the user's password")
+      description = "file with the password in its first line")
   private @Nullable Path passwordFile;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "file whose first line is a bearer token, as OpenShift wants it")
+      description = "file with a bearer token, as OpenShift needs")
   private @Nullable Path tokenFile;
 
   @Option(
       names = "--header",
       paramLabel = "HEADER",
-      description = "send this with each request, for example 'X-Scope-OrgID: prod' to Mimir")
+      description = "add an HTTP header, such as 'X-Scope-OrgID: prod'")
   private List<String> headers = List.of();
 
   @Option(
@@ -78,7 +84,7 @@ final class PrometheusOptions {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "60s",
-      description = "how long to wait for each of its answers (default: ${DEFAULT-VALUE})")
+      description = "timeout of each request (default: ${DEFAULT-VALUE})")
   private Duration timeout = Duration.ofSeconds(60);
 
   boolean given() {
@@ -91,19 +97,19 @@ final class PrometheusOptions {
 
   PrometheusServer server() throws UsageException, AccessException {
     if (timeout.isZero()) {
-      throw new UsageException("--timeout: 0 waits for no answer; give for example 60s");
+      throw new UsageException("--timeout must be more than 0, for example 60s.");
     }
     if ((user == null) != (passwordFile == null)) {
-      throw new UsageException("--user and --password-file belong together; give both or neither");
+      throw new UsageException("--user and --password-file need each other. Pass both or neither.");
     }
     if (user != null && tokenFile != null) {
-      throw new UsageException(
-          "--user and --token-file: a server takes one of them; leave one out");
+      throw new UsageException("--user and --token-file cannot be used together. Remove one.");
     }
     URI uri = uri();
+    Access access = new Access(trustedCa, certificate, key, null, null, null);
     return new PrometheusServer(
         uri,
-        Credentials.of(new Access(trustedCa, certificate, key, null, null, null)).sslContext(),
+        Credentials.of(insecure ? access.unverified() : access).sslContext(),
         headers(),
         timeout,
         ProxyVariables.of(uri, System::getenv));
@@ -111,7 +117,8 @@ final class PrometheusOptions {
 
   /** Returns whether a URL without a scheme means https. Any header may hold a credential. */
   private boolean impliesTls() {
-    return trustedCa != null
+    return insecure
+        || trustedCa != null
         || certificate != null
         || user != null
         || tokenFile != null
@@ -126,7 +133,7 @@ final class PrometheusOptions {
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       if (uri.getRawUserInfo() != null) {
         throw new UsageException(
-            "--prometheus: the URL has a user; give --user and --password-file instead");
+            "--prometheus: the URL must not contain a user. Use --user and --password-file.");
       }
       if (http && uri.getHost() != null) {
         return uri;
@@ -137,7 +144,7 @@ final class PrometheusOptions {
     throw new UsageException(
         "--prometheus: '"
             + text.replaceFirst("^(\\w+://)?.*@", "$1...@")
-            + "' is no URL; write for example http://prometheus:9090");
+            + "' is not a URL. Use a value such as http://prometheus:9090.");
   }
 
   private Map<String, String> headers() throws UsageException {
@@ -149,7 +156,7 @@ final class PrometheusOptions {
             "--header: '"
                 // Its value may be secret.
                 + header.replaceFirst("(?s)^([^:=\\s]{0,20}+).+", "$1...")
-                + "' is no header; write for example 'X-Scope-OrgID: prod'");
+                + "' is not a header. Use a value such as 'X-Scope-OrgID: prod'.");
       }
       all.put(parts.group(1), parts.group(2));
     }
@@ -178,7 +185,8 @@ final class PrometheusOptions {
         return line;
       }
     } catch (IOException unreadable) {
-      throw new UsageException(option + ": " + file + " cannot be read");
+      throw new UsageException(
+          option + ": cannot read " + file + ". Check its path and permissions.");
     }
     throw new UsageException(option + ": the first line of " + file + " is empty");
   }

@@ -42,7 +42,7 @@ final class TimeArgument {
       }
     }
     throw new UsageException(
-        "%s: '%s' is no moment; write for example 2026-12-01T06:30, 06:30, or 3h for so long ago"
+        "%s: '%s' is not a time. Use a value such as 2026-12-01T06:30, 06:30 or 3h (ago)."
             .formatted(option, text));
   }
 

@@ -104,18 +104,19 @@ final class FleetFile {
   }
 
   private void understand() {
-    YamlNode root = yaml.read(LARGEST_BYTES, "is larger than 4 MiB, so it is no list of clusters");
+    YamlNode root =
+        yaml.read(LARGEST_BYTES, "is larger than 4 MiB, which is too large for a fleet file");
     lost = !faults.isEmpty();
     if (lost) {
       return;
     }
     if (root == null || (root instanceof Scalar scalar && scalar.nothing())) {
-      yaml.add("is empty; write 'clusters: []' if it is to list none");
+      yaml.add("is empty. For an empty fleet, write 'clusters: []'.");
       lost = true;
       return;
     }
     if (!(root instanceof Mapping all)) {
-      yaml.add(root.line(), "", "is not a list of clusters; write 'clusters:' and a list below it");
+      yaml.add(root.line(), "", "expected 'clusters:' with a list below it");
       lost = true;
       return;
     }
@@ -131,12 +132,13 @@ final class FleetFile {
         default -> {
           Setting<?> setting = Settings.ofKey(entry.key());
           if (setting != null && ClusterOptions.isOfCluster(setting)) {
-            yaml.add(entry.line(), entry.key(), "is of one cluster; write it in each cluster");
+            yaml.add(
+                entry.line(), entry.key(), "applies to a single cluster. Set it for each cluster.");
           } else if (setting == null && !Settings.isGroup(entry.key())) {
             yaml.add(
                 entry.line(),
                 entry.key(),
-                "is not a key"
+                "unknown key"
                     + SpellingSuggestion.suggestion(entry.key(), List.of("clusters", "modules")));
           }
         }
@@ -151,7 +153,7 @@ final class FleetFile {
         if (element instanceof Mapping mapping) {
           found.add(mapping);
         } else {
-          yaml.add(element.line(), entry.key(), "each element begins with '- name: ...'");
+          yaml.add(element.line(), entry.key(), "each item must start with '- name: ...'");
           faulty.put(nameOfFile() + ":" + element.line(), faults.getLast());
         }
       }
@@ -159,7 +161,7 @@ final class FleetFile {
       yaml.add(
           entry.line(),
           entry.key(),
-          "takes a list; begin each element with '- name: ...', or write [] for none");
+          "expected a list. Start each item with '- name: ...', or write [] for none.");
       lost |= entry.key().equals("clusters");
     }
     return found;
@@ -181,7 +183,7 @@ final class FleetFile {
     if (faults.size() > before || plan == null) {
       faulty.put(name, faults.get(before));
     } else if (clusters.stream().anyMatch(other -> other.name().equals(name))) {
-      yaml.add(mapping.line(), name, "is given twice; give each cluster a name of its own");
+      yaml.add(mapping.line(), name, "is listed twice. Give each cluster a unique name.");
     } else {
       clusters.add(plan);
     }
@@ -210,7 +212,7 @@ final class FleetFile {
           yaml.add(
               element.line(),
               module + ".targets",
-              "takes HOST:PORT; * in HOST is any characters, PORT is a number or *");
+              "expected HOST:PORT, where * matches any characters in HOST, or any PORT");
         }
       }
     }
@@ -218,7 +220,7 @@ final class FleetFile {
       yaml.add(
           mapping.line(),
           module,
-          "needs targets: a list like [\"10.0.*:2379\"] of the permitted addresses");
+          "needs targets. List the allowed addresses, such as [\"10.0.*:2379\"].");
     }
     return targets;
   }
@@ -230,7 +232,7 @@ final class FleetFile {
       yaml.add(mapping.line(), "", "a cluster needs a name");
       return nameOfFile() + ":" + mapping.line();
     } else if (name.length() > LONGEST_NAME || !name.codePoints().allMatch(FleetFile::printable)) {
-      yaml.add(mapping.line(), "name", "has over 100 characters, or some that cannot be printed");
+      yaml.add(mapping.line(), "name", "must have at most 100 characters, all printable");
     }
     return name;
   }
@@ -247,11 +249,11 @@ final class FleetFile {
         if (entry.value() instanceof Scalar scalar) {
           labels.put(entry.key(), scalar.text());
         } else {
-          yaml.add(entry.line(), "labels." + entry.key(), "takes one value");
+          yaml.add(entry.line(), "labels." + entry.key(), "expected a single value");
         }
       }
     } else if (given != null) {
-      yaml.add(given.line(), "labels", "takes lines like 'region: eu' below it");
+      yaml.add(given.line(), "labels", "expected nested keys, such as 'region: eu'");
     }
     return labels;
   }
@@ -268,13 +270,14 @@ final class FleetFile {
     }
     boolean module = others.contains("targets");
     if (module && has(values, ClusterOptions.ENDPOINTS)) {
-      yaml.add(mapping.line(), name, "a module has targets instead of endpoints; remove endpoints");
+      yaml.add(
+          mapping.line(), name, "a module uses targets instead of endpoints. Remove endpoints.");
       return null;
     }
     if (!module && !has(values, ClusterOptions.ENDPOINTS)) {
       // A misspelt key was named already.
       if (faults.size() == before) {
-        yaml.add(mapping.line(), name, "needs endpoints: the client URLs of its members");
+        yaml.add(mapping.line(), name, "needs endpoints. List its members' client URLs.");
       }
       return null;
     }
@@ -333,7 +336,7 @@ final class FleetFile {
       yaml.add(
           entry.line(),
           where,
-          "is not a key%s"
+          "unknown key%s"
               .formatted(
                   SpellingSuggestion.suggestion(
                       entry.key(),
@@ -345,7 +348,9 @@ final class FleetFile {
                           .toList())));
     } else if (!ClusterOptions.isOfCluster(setting)) {
       yaml.add(
-          entry.line(), where, "is not of a cluster, but of the process that watches them all");
+          entry.line(),
+          where,
+          "cannot be set for one cluster. Move it to the sidecar's configuration.");
     } else {
       try {
         String text = setting.type().textOf(entry.value());

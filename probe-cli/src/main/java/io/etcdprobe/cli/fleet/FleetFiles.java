@@ -54,7 +54,7 @@ public final class FleetFiles {
     Set<Path> found = listed();
     if (found.isEmpty()) {
       throw new UsageException(
-          place + " has no file whose name ends in .yaml or .yml; write one that lists clusters");
+          place + " has no .yaml or .yml file. Add one that lists the clusters.");
     }
     seen = stamp(found);
     Map<Path, FleetPlan> now = new LinkedHashMap<>();
@@ -82,13 +82,13 @@ public final class FleetFiles {
           clusters.add(cluster);
         } else {
           faults.add(
-              "%s: cluster %s is in %s already; give each cluster a name of its own"
+              "%s: cluster %s is already in %s. Give each cluster a unique name."
                   .formatted(path, cluster.name(), before));
         }
       }
       for (ProbeModule module : file.modules()) {
         if (modules.putIfAbsent(module.name(), module) != null) {
-          faults.add(path + ": module " + module.name() + " is given twice; give it once");
+          faults.add(path + ": module " + module.name() + " is listed twice. Remove one.");
         }
       }
     });
@@ -100,7 +100,7 @@ public final class FleetFiles {
     Set<Path> found = new TreeSet<>();
     if (!Files.isDirectory(place)) {
       if (!Files.exists(place)) {
-        throw new UsageException(place + " does not exist; give a file or a folder");
+        throw new UsageException(place + " does not exist");
       }
       found.add(place);
       return found;

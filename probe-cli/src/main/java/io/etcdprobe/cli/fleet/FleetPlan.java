@@ -47,8 +47,9 @@ public record FleetPlan(
         ? Optional.empty()
         : Optional.of(
             (exposed.size() == 1
-                    ? exposed.getFirst() + " is"
-                    : exposed.size() + " files with secrets, like " + exposed.getFirst() + ", are")
-                + " readable by all users of this machine; chmod o-r");
+                    ? "all users can read this secret"
+                    : "all users can read " + exposed.size() + " files with secrets")
+                + ". Restrict access, for example: chmod o-r "
+                + exposed.getFirst());
   }
 }

@@ -134,7 +134,7 @@ public final class FleetWatch {
       try {
         follow(fleet, files.read());
       } catch (UsageException gone) {
-        printNewFaults(List.of(gone.getMessage() + "; the clusters are watched on"));
+        printNewFaults(List.of("keeping the previous clusters: " + gone.getMessage()));
       }
     }
   }

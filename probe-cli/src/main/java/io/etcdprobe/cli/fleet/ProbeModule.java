@@ -50,8 +50,7 @@ public record ProbeModule(ClusterPlan plan, List<String> targets) {
     boolean tls = plan.access().trustedCa() != null || plan.access().certificate() != null;
     if (endpoints.size() > MOST_MEMBERS) {
       throw new UsageException(
-          ("the target names %s members, and at most %s are taken; give each cluster as a target of"
-                  + " its own")
+          "the target lists %s members, but the limit is %s. Use one target for each cluster."
               .formatted(endpoints.size(), MOST_MEMBERS));
     }
     for (URI endpoint : endpoints) {
@@ -59,11 +58,13 @@ public record ProbeModule(ClusterPlan plan, List<String> targets) {
         throw new UsageException(
             "module "
                 + name()
-                + (tls ? " uses TLS; ask for https://..." : " has no cacert; ask for http://..."));
+                + (tls
+                    ? " uses TLS. Use an https:// target."
+                    : " has no cacert. Use an http:// target."));
       }
       if (!allowed(endpoint)) {
         throw new UsageException(
-            "module " + name() + " is not for " + endpoint + "; see its targets");
+            "module " + name() + " does not allow " + endpoint + ". Check its targets.");
       }
     }
     return new ClusterPlan(

@@ -99,8 +99,8 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
     int watched = asked.values().stream().mapToInt(Asked::members).sum();
     if (asked.size() >= MOST || watched + members > mostMembers) {
       throw new FullException(
-          ("%d targets with %d members are watched, and at most %d targets with %d members can be;"
-                  + " spread them over more probes")
+          ("already watching %d targets with %d members, and the limit is %d targets with %d"
+                  + " members. Spread them over more probes.")
               .formatted(asked.size(), watched, MOST, mostMembers));
     }
   }
@@ -120,10 +120,12 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
       }
     }
     throw new RefusedException(
-        (name.isEmpty() ? "module is missing; " : "module " + name + " is not configured; ")
+        (name.isEmpty()
+                ? "the module parameter is missing. "
+                : "module " + name + " is not configured. ")
             + (modules.isEmpty()
-                ? "the list of clusters has no modules"
-                : "there are: "
+                ? "The fleet file has no modules."
+                : "Available modules: "
                     + modules.stream().map(ProbeModule::name).collect(Collectors.joining(", "))));
   }
 

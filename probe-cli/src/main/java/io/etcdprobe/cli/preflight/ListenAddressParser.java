@@ -18,11 +18,11 @@ final class ListenAddressParser implements ITypeConverter<InetSocketAddress> {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'" + text + "' is no address; write for example :2380 or 10.0.0.1:2380");
+          "'" + text + "' is not an address. Use a value such as :2380 or 10.0.0.1:2380.");
     }
     int port = Integer.parseInt(matcher.group(3));
     if (port > 65_535) {
-      throw new TypeConversionException("'" + text + "': there is no port over 65535");
+      throw new TypeConversionException("'" + text + "' has an invalid port. Use at most 65535.");
     }
     String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
     if (host.isEmpty()) {
@@ -31,7 +31,7 @@ final class ListenAddressParser implements ITypeConverter<InetSocketAddress> {
     try {
       return new InetSocketAddress(InetAddress.getByName(host), port);
     } catch (UnknownHostException unknown) {
-      throw new TypeConversionException("'" + host + "' has no address");
+      throw new TypeConversionException("cannot resolve '" + host + "'. Check the name.");
     }
   }
 }

@@ -17,27 +17,28 @@ final class PathLimitOptions {
   @Option(
       names = "--max-rtt-p99",
       paramLabel = "LIMIT",
-      description = "of the round trip (default: a third and two thirds of the heartbeat interval)")
+      description = "p99 of the round trip (default: 1/3 and 2/3 of the heartbeat interval)")
   private @Nullable String roundTrip;
 
   @Option(
       names = "--max-loss",
       paramLabel = "LIMIT",
-      description = "share of datagrams lost in one direction (default: any,1%%)")
+      description = "packet loss in one direction (default: any,1%%)")
   private @Nullable String loss;
 
   @Option(
       names = "--max-burst",
       paramLabel = "LIMIT",
-      description = "time in which all datagrams are lost (default: 200ms,600ms)")
+      description = "longest run of lost packets (default: 200ms,600ms)")
   private @Nullable String burst;
 
   @Option(
       names = "--max-silence",
       paramLabel = "LIMIT",
-      description =
-          "time without an answer over TCP (default: 2H, then (E-1)H, H being the heartbeat"
-              + " interval and E the election timeout in heartbeats)")
+      description = {
+        "longest time without a TCP response (default: 200ms,900ms)",
+        "The default follows the heartbeat interval and the election timeout."
+      })
   private @Nullable String silence;
 
   @Option(
@@ -49,13 +50,13 @@ final class PathLimitOptions {
   @Option(
       names = "--max-clock-offset",
       paramLabel = "LIMIT",
-      description = "difference of two members' clocks (default: 1s,4m)")
+      description = "offset between two clocks (default: 1s,4m)")
   private @Nullable String clock;
 
   @Option(
       names = "--max-lookup",
       paramLabel = "LIMIT",
-      description = "of a name lookup (default: 1s,5s)")
+      description = "time for a DNS lookup (default: 1s,5s)")
   private @Nullable String lookup;
 
   /** {@code any} stands for a soft limit of 0. */

@@ -9,7 +9,8 @@ final class PercentText {
 
   static double convert(String text) {
     if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,9})?%")) {
-      throw new TypeConversionException("'" + text + "' is no share; write for example 0.5%");
+      throw new TypeConversionException(
+          "'" + text + "' is not a percentage. Use a value such as 0.5%.");
     }
     double percent = Double.parseDouble(text.substring(0, text.length() - 1));
     if (percent > 100) {

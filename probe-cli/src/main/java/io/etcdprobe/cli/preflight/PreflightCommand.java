@@ -1,22 +1,21 @@
 package io.etcdprobe.cli.preflight;
 
-import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.common.CommandHelp;
 import picocli.CommandLine.Command;
 
 /** {@code etcd-probe preflight}: it always needs a subcommand. */
 @Command(
     name = "preflight",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    usageHelpAutoWidth = true,
     description = {
-      "Checks whether the network between future members is good enough for etcd.",
-      "",
-      "Start listen on each of them, then run on one of them or elsewhere. All need the same file"
-          + " with a token:",
-      "",
-      "  head -c 24 /dev/urandom | base64 > token",
-      ""
+      "Test the network between future members.",
+      "Start a listener on every node, then run the test from anywhere."
     },
     subcommands = {PreflightListen.class, PreflightRun.class})
+@CommandHelp(
+    task = CommandHelp.Task.TEST,
+    examples = {
+      "head -c 24 /dev/urandom | base64 > token # copy this file to all nodes",
+      "etcd-probe preflight listen --token-file token # on every node",
+      "etcd-probe preflight run --token-file token --members node1,node2,node3"
+    })
 public final class PreflightCommand {}

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.preflight;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.ProbeCommand;
@@ -32,15 +33,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "listen",
     description = {
-      "Listens on etcd's ports (TCP and UDP) on this future member, for preflight run.",
-      "",
-      "Answers only callers with the token. Ends by itself.",
-      ""
+      "Listen on etcd's ports (TCP and UDP) for preflight run.",
+      "Responds only to callers with the token, and exits when idle."
     },
     exitCodeList = {
-      "0:the time is over, or it was stopped by a signal",
-      "3:a port cannot be taken, or wrong usage"
+      "0:OK: it was idle for --duration, or a signal stopped it",
+      "3:UNKNOWN: a port cannot be opened, or a usage error"
     })
+@CommandHelp(
+    examples = {
+      "head -c 24 /dev/urandom | base64 > token # copy this file to all nodes",
+      "etcd-probe preflight listen --token-file token"
+    },
+    options = {"--token-file", "--listen", "--duration"})
 final class PreflightListen extends ProbeCommand {
 
   private static final int PEER_PORT = 2380;
@@ -50,7 +55,7 @@ final class PreflightListen extends ProbeCommand {
       names = "--listen",
       paramLabel = "HOST:PORT",
       converter = ListenAddressParser.class,
-      description = "where to listen; may be given several times (default: :2380 and :2379)")
+      description = "address, repeatable (default: :2380 and :2379)")
   private List<InetSocketAddress> addresses =
       List.of(new InetSocketAddress(PEER_PORT), new InetSocketAddress(CLIENT_PORT));
 
@@ -58,7 +63,7 @@ final class PreflightListen extends ProbeCommand {
       names = "--token-file",
       paramLabel = "FILE",
       required = true,
-      description = "file with the shared secret of all members")
+      description = "file with the secret that all nodes share")
   private Path tokenFile;
 
   @Option(
@@ -66,8 +71,7 @@ final class PreflightListen extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "15m",
-      description =
-          "end if no caller with the token comes for this time (default: ${DEFAULT-VALUE})")
+      description = "exit after this idle time (default: ${DEFAULT-VALUE})")
   private Duration lasting;
 
   @Option(
@@ -75,8 +79,7 @@ final class PreflightListen extends ProbeCommand {
       paramLabel = "DIR",
       defaultValue = "/var/lib/etcd",
       description =
-          "future data directory of etcd, to warn of an unsuitable file system (default:"
-              + " ${DEFAULT-VALUE})")
+          "etcd's future data directory, to check its file system (default: ${DEFAULT-VALUE})")
   private Path dataDirectory;
 
   private final PrintStream err = System.err;

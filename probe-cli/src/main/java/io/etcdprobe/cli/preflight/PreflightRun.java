@@ -1,8 +1,10 @@
 package io.etcdprobe.cli.preflight;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultFile;
@@ -41,21 +43,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "run",
     description = {
-      "Measures the network between all members, one pair at a time, and checks whether it is good"
-          + " enough for etcd. preflight listen must run on every member.",
-      ""
+      "Test the network between all nodes, one pair at a time.",
+      "etcd-probe preflight listen must run on every node."
     },
-    footer = {
-      "",
-      "Durations carry a unit (250ms, 8s, 5m). A limit is SOFT or SOFT,HARD: beyond the soft one is"
-          + " a warning, beyond the hard one a failure."
-    },
+    footer = {"A LIMIT is WARNING or WARNING,CRITICAL, for example 10ms,50ms."},
     exitCodeList = {
-      "0:pass",
-      "1:warning: beyond a soft limit",
-      "2:fail: beyond a hard limit, or one member cannot reach another",
-      "3:inconclusive, wrong usage, or it could not be measured (a listener cannot be called)"
+      "0:OK",
+      "1:WARNING: a warning limit was exceeded",
+      "2:CRITICAL: a critical limit was exceeded, or a node cannot reach another",
+      "3:UNKNOWN: too close to call, a listener cannot be reached, or a usage error"
     })
+@CommandHelp(
+    examples = {
+      "etcd-probe preflight run --token-file token --members node1,node2,node3",
+      "etcd-probe preflight run --token-file token --members a=10.0.0.1,b=10.0.0.2"
+    },
+    options = {"--members", "--token-file", "--duration", "--output", "--format"})
 final class PreflightRun extends ProbeCommand {
 
   private static final Duration DATAGRAM_INTERVAL = Duration.ofMillis(10);
@@ -65,29 +68,31 @@ final class PreflightRun extends ProbeCommand {
 
   @Option(
       names = "--members",
-      paramLabel = "A,B,...",
+      paramLabel = "HOST,...",
       required = true,
-      description =
-          "the members: names or addresses, each as HOST, NAME=HOST, or NAME=HOST/HOST to compare"
-              + " two addresses of a member; dns+HOST for a member at each address of HOST. If it"
-              + " is given several times, only the members of one list are measured with each"
-              + " other")
+      description = {
+        "the nodes, each as HOST or NAME=HOST",
+        "NAME=HOST/HOST compares two addresses of a node. dns+HOST adds a node for each address of"
+            + " HOST. Repeat the option to test separate clusters."
+      })
   private List<String> meshes;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       required = true,
-      description = "file with the shared secret of all members")
+      description = "file with the secret that all nodes share")
   private Path tokenFile;
 
   @Option(
       names = "--ports",
-      paramLabel = "PORT",
+      paramLabel = "PORT,...",
       split = ",",
       defaultValue = "2380,2379",
-      description =
-          "their ports; all are tried, the first one is measured (default: ${DEFAULT-VALUE})")
+      description = {
+        "ports to check (default: ${DEFAULT-VALUE})",
+        "Latency and bandwidth are measured on the first."
+      })
   private List<Integer> ports;
 
   @Option(
@@ -95,7 +100,7 @@ final class PreflightRun extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "30s",
-      description = "how long to measure each pair (default: ${DEFAULT-VALUE})")
+      description = "time to measure each pair (default: ${DEFAULT-VALUE})")
   private Duration duration;
 
   @Option(
@@ -104,43 +109,40 @@ final class PreflightRun extends ProbeCommand {
       converter = DurationText.class,
       defaultValue = "2s",
       description =
-          "how long to measure the bandwidth in each direction; 0s: not at all (default:"
+          "time to measure the bandwidth in each direction, or 0s to skip it (default:"
               + " ${DEFAULT-VALUE})")
   private Duration bulk;
 
-  @Mixin
-  private final TimingOptions given = new TimingOptions("the cluster's NAME (default: DEFAULT)");
+  @Mixin private final TimingOptions given = new TimingOptions();
 
   @Mixin private final PathLimitOptions limits = new PathLimitOptions();
 
   @Option(
       names = "--ignore",
-      paramLabel = "CHECK[:A>B]",
-      description =
-          "a check that is shown but does not count: clock, or 'mtu:a>b' (with quotes) for the"
-              + " probe from a to b; the one back, 'mtu:b>a', finds the same faults. May be given"
-              + " several times")
+      paramLabel = "CHECK",
+      description = {
+        "show a check but do not count it, repeatable",
+        "For example clock, or 'mtu:a>b' (with quotes) for the probe from a to b. The reverse"
+            + " probe, 'mtu:b>a', finds the same problems."
+      })
   private List<String> ignored = List.of();
 
   @Option(
       names = "--disk",
       paramLabel = "FILE",
-      description =
-          "JSON of etcd-probe disk from a node, for the advice on the timing. May be given several"
-              + " times")
+      description = {
+        "a node's result of etcd-probe disk, repeatable",
+        "It improves the advice on timeouts."
+      })
   private List<Path> disks = List.of();
 
-  @Option(
-      names = "--format",
-      paramLabel = "text|json|nagios",
-      defaultValue = "text",
-      description = "what to print (default: ${DEFAULT-VALUE})")
-  private Format format;
+  @Mixin
+  private final FormatOption format = new FormatOption(Format.text, Format.json, Format.nagios);
 
   @Option(
-      names = "--output",
+      names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "write the JSON to a new FILE as well")
+      description = "also save the result as JSON in a new file")
   private @Nullable Path output;
 
   @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
@@ -148,10 +150,6 @@ final class PreflightRun extends ProbeCommand {
 
   @Override
   public Integer call() throws Exception {
-    if (format == Format.npd) {
-      throw new UsageException(
-          "--format npd must end within 5s, and paths take longer; give --format nagios");
-    }
     List<List<PreflightMember>> members = members();
     List<String> names = members.stream().flatMap(List::stream).map(PreflightMember::name).toList();
     Preflight preflight = preflight(names);
@@ -160,7 +158,9 @@ final class PreflightRun extends ProbeCommand {
       Forecast forecast = ResultFile.read(disk, DocumentType.DISK::read).forecast();
       if (forecast == null) {
         throw new UsageException(
-            "--disk: " + disk + " has no forecast; run etcd-probe disk there again, for longer");
+            "--disk: "
+                + disk
+                + " has too few samples. Run etcd-probe disk again with a longer --duration.");
       }
       needs.add(DiskNeed.of(disk.toString(), forecast, preflight.timing()));
     }
@@ -168,7 +168,8 @@ final class PreflightRun extends ProbeCommand {
     Mesh mesh = new Mesh(options, System::nanoTime, Clock.systemUTC());
     Instant start = Instant.now();
     try (OutputFile file = output == null ? null : OutputFile.create("--output", output);
-        PreflightOutput output = new PreflightOutput(format, noColor, preflight, options.pairs())) {
+        PreflightOutput output =
+            new PreflightOutput(format.get(), noColor, preflight, options.pairs())) {
       StopSignals.handle(
           () -> {
             output.stop();
@@ -212,9 +213,9 @@ final class PreflightRun extends ProbeCommand {
     List<String> own = hosts.stream().filter(PreflightRun::isOwn).toList();
     if (!own.isEmpty() && own.size() < hosts.size()) {
       throw new UsageException(
-          "--members: by '"
+          "--members: with '"
               + own.getFirst()
-              + "' each member reaches only itself; give the address that the others use");
+              + "' each node reaches only itself. Use the address that the other nodes use.");
     }
   }
 
@@ -232,7 +233,7 @@ final class PreflightRun extends ProbeCommand {
 
   private static void twice(Set<String> seen, String one) throws UsageException {
     if (!seen.add(one)) {
-      throw new UsageException("--members: '" + one + "' is there twice; give each its own");
+      throw new UsageException("--members: '" + one + "' is listed twice. Remove one.");
     }
   }
 
@@ -252,18 +253,18 @@ final class PreflightRun extends ProbeCommand {
   private Mesh.Options options(List<List<PreflightMember>> members, ElectionTiming timing)
       throws UsageException {
     if (ports.isEmpty()) {
-      throw new UsageException("--ports: give at least one port");
+      throw new UsageException("--ports is empty. Pass at least one port.");
     }
     for (int port : ports) {
       if (port < 1 || port > 65_535) {
-        throw new UsageException("--ports: " + port + " is no port; give 1 to 65535");
+        throw new UsageException("--ports: " + port + " is not a port. Use 1 to 65535.");
       }
     }
     if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
-      throw new UsageException("--duration: give 3s to 30m for each pair");
+      throw new UsageException("--duration must be between 3s and 30m.");
     }
     if (bulk.compareTo(LONGEST_BULK) > 0) {
-      throw new UsageException("--bulk: give at most 30s");
+      throw new UsageException("--bulk must be at most 30s.");
     }
     try {
       return new Mesh.Options(

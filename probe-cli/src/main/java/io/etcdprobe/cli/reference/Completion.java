@@ -78,7 +78,7 @@ enum Completion {
       script.append(
           """
           #compdef etcd-probe
-          # Completion of etcd-probe for zsh: put this file as _etcd-probe into a folder of $fpath.
+          # Completion of etcd-probe for zsh: put this file as _etcd-probe into a directory in $fpath.
           """);
       for (Command command : commands) {
         script.append("\n" + function(command.path) + "() {\n  local line state context\n");

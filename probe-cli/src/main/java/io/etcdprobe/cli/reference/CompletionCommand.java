@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.reference;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
-import io.etcdprobe.cli.common.Version;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,19 +11,16 @@ import picocli.CommandLine.Spec;
 /** {@code etcd-probe completion}: prints a script for a shell. */
 @Command(
     name = "completion",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = {
-      "Prints a script that completes commands, options, values and files in a shell.",
-      "",
-      "bash: source <(etcd-probe completion bash)",
-      "zsh:  etcd-probe completion zsh > \"$${fpath[1]}/_etcd-probe\"",
-      "fish: etcd-probe completion fish > ~/.config/fish/completions/etcd-probe.fish",
-      ""
+    description = {"Print a completion script for bash, zsh or fish."})
+@CommandHelp(
+    examples = {
+      "source <(etcd-probe completion bash)",
+      "etcd-probe completion zsh > \"${fpath[1]}/_etcd-probe\"",
+      "etcd-probe completion fish > ~/.config/fish/completions/etcd-probe.fish"
     })
 public final class CompletionCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "bash|zsh|fish", description = "the shell")
+  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
   private Completion shell;
 
   @Spec private CommandSpec command;

@@ -44,12 +44,9 @@ record CompletionOption(List<String> names, String description, Value value, Lis
         value == Value.CHOICE ? choices(option) : List.of());
   }
 
-  /** The options of a command, without those that only exist to be refused. */
+  /** Returns the options of a command. */
   static List<CompletionOption> of(CommandSpec command) {
-    return command.options().stream()
-        .filter(option -> !option.hidden())
-        .map(CompletionOption::of)
-        .toList();
+    return command.options().stream().map(CompletionOption::of).toList();
   }
 
   /** What a command does, in one sentence without its full stop. */

@@ -1,10 +1,10 @@
 package io.etcdprobe.cli.reference;
 
+import io.etcdprobe.cli.usage.Help;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -40,11 +40,11 @@ final class Manual {
     section("NAME");
     text(name + " \\- " + plain(CompletionOption.purpose(command)));
     section("SYNOPSIS");
-    Help help = new Help(command, Help.defaultColorScheme(Help.Ansi.OFF));
-    String synopsis = help.synopsis(0).replaceAll("\\s+", " ").strip();
-    text("\\fB" + command.qualifiedName() + "\\fR" + plain(after(synopsis)));
+    String synopsis = Help.synopsis(command).substring(command.qualifiedName().length());
+    text("\\fB" + plain(command.qualifiedName()) + "\\fR" + plain(synopsis));
     section("DESCRIPTION");
     paragraphs(command.usageMessage().description());
+    examples();
     options();
     commands();
     statuses();
@@ -57,14 +57,15 @@ final class Manual {
                 .collect(Collectors.joining()));
   }
 
-  private String after(String synopsis) {
-    String name = command.qualifiedName();
-    return synopsis.startsWith(name) ? synopsis.substring(name.length()) : " " + synopsis;
+  private void examples() {
+    section("EXAMPLES");
+    line(".nf");
+    Help.examples(command).forEach(example -> text(plain(example)));
+    line(".fi");
   }
 
   private void options() {
-    List<OptionSpec> options =
-        command.options().stream().filter(option -> !option.hidden()).toList();
+    List<OptionSpec> options = command.options();
     if (options.isEmpty() && command.positionalParameters().isEmpty()) {
       return;
     }
@@ -97,7 +98,7 @@ final class Manual {
     section("COMMANDS");
     for (CommandLine below : command.subcommands().values()) {
       CommandSpec each = below.getCommandSpec();
-      entry("\\fB" + plain(each.name()) + "\\fR", each.usageMessage().description());
+      entry("\\fB" + plain(each.name()) + "\\fR", each.usageMessage().description()[0]);
     }
   }
 
@@ -110,9 +111,10 @@ final class Manual {
   }
 
   private void footer() {
-    if (command.usageMessage().footer().length > 0) {
+    List<String> notes = Help.notes(command);
+    if (!notes.isEmpty()) {
       section("NOTES");
-      paragraphs(command.usageMessage().footer());
+      notes.forEach(this::paragraphs);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.reference;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Version;
 import java.io.IOException;
@@ -15,12 +16,11 @@ import picocli.CommandLine.Spec;
 /** {@code etcd-probe manual}: writes the manual pages. The build makes those of the archive so. */
 @Command(
     name = "manual",
-    mixinStandardHelpOptions = true,
-    versionProvider = Version.class,
-    description = "Writes the manual pages into a directory; man -l reads them.")
+    description = {"Write the man pages into a directory."})
+@CommandHelp(examples = {"etcd-probe manual man && man -l man/etcd-probe.1"})
 public final class ManualCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "DIR", description = "where to write them")
+  @Parameters(paramLabel = "DIR", description = "directory for the pages")
   private Path directory;
 
   @Spec private CommandSpec command;

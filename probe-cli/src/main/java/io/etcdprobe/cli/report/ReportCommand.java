@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.report;
 
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
@@ -24,36 +25,45 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Writes results as one page for others: another team, a ticket, a vendor.",
-      "",
-      "Each FILE is from --output of check, disk, preflight run or explain, or from a sidecar's"
-          + " /api/v1/heatmap. The page needs no network and no scripts.",
-      ""
+      "Turn saved results into one page for a ticket or a vendor.",
+      "The page needs no network and no scripts."
+    },
+    footer = {
+      "Each FILE comes from --output of another command, or from a sidecar's /api/v1/heatmap."
     },
     exitCodeList = {
-      "0:the report is written, whatever the results",
-      "3:a file is no result, wrong usage, or the report could not be written"
+      "0:OK: the report was written, whatever the results are",
+      "3:UNKNOWN: a file is not a result, the report cannot be written, or a usage error"
     })
+@CommandHelp(
+    task = CommandHelp.Task.OPERATE,
+    examples = {
+      "etcd-probe report disk.json # prints the name of the page",
+      "etcd-probe report node1.json node2.json --output disks.html",
+      "etcd-probe report disk.json --format markdown --output -"
+    },
+    options = {"--output", "--format"})
 public final class ReportCommand extends ProbeCommand {
 
   /** So many reports of one day get a number before the user must name the file. */
   private static final int MOST_OF_A_DAY = 1000;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "results, of any kind, in order")
+  @Parameters(paramLabel = "FILE", arity = "1..*", description = "a result saved with --output")
   private List<Path> files;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description =
-          "the new file to write, - for standard output (default: etcd-probe-report-DATE.html or"
-              + " .md in this directory)")
+      description = {
+        "new file to write, or - for standard output",
+        "The default is etcd-probe-report-DATE.html or .md in the current directory."
+      })
   private @Nullable Path output;
 
   @Option(
       names = "--format",
-      paramLabel = ReportFormat.NAMES,
-      description = "the format (default: by the extension of --output, else html)")
+      paramLabel = "FORMAT",
+      description = "html or markdown (default: by file extension, or html)")
   private @Nullable ReportFormat format;
 
   @Override

@@ -13,9 +13,6 @@ public enum ReportFormat {
   /** A text for a ticket. */
   markdown;
 
-  /** All formats, as the help lists them. */
-  static final String NAMES = "html|markdown";
-
   /** Returns the format that a file's extension names, in any case. */
   public static Optional<ReportFormat> of(Path file) {
     String name = file.toString().toLowerCase(Locale.ROOT);

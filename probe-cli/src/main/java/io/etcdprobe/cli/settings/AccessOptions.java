@@ -14,8 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /**
  * The connection options of every command that talks to members. A command calls {@link #settings},
@@ -24,28 +29,77 @@ import picocli.CommandLine.Mixin;
  */
 public final class AccessOptions {
 
-  @Mixin private final SettingOptions options;
+  /** The option that turns off the verification of server certificates. */
+  public static final String INSECURE = "--insecure-skip-tls-verify";
 
-  /** Options among the others of the command. */
-  public AccessOptions() {
-    this("");
+  private static final String PASSWORD = "--password";
+
+  /** The options that apply to a connection to a sidecar, too. */
+  public static final Set<String> CREDENTIALS =
+      Set.of(
+          "--cacert",
+          "--cert",
+          "--key",
+          "--server-name",
+          INSECURE,
+          "--user",
+          PASSWORD,
+          "--password-file",
+          "--timeout");
+
+  @Mixin
+  private final SettingOptions options =
+      SettingOptions.of(
+          ClusterOptions.CACERT,
+          ClusterOptions.CERT,
+          ClusterOptions.KEY,
+          ClusterOptions.SERVER_NAME,
+          ClusterOptions.USER,
+          ClusterOptions.PASSWORD_FILE,
+          ClusterOptions.TIMEOUT,
+          ClusterOptions.METRICS_ENDPOINTS);
+
+  @Option(
+      names = PASSWORD,
+      paramLabel = "TEXT",
+      description = {
+        "password, also as --user NAME:PASSWORD",
+        "Other users can see it with ps, so prefer --password-file."
+      })
+  private @Nullable String givenPassword;
+
+  @Option(names = INSECURE, description = "accept any server certificate (not safe)")
+  private boolean insecure;
+
+  /** {@link SettingOptions} reads this, for all settings of the command. */
+  @Option(
+      names = ClusterConfig.OPTION,
+      paramLabel = "FILE",
+      converter = ClusterConfig.Loader.class,
+      description = "read these options from a sidecar's configuration")
+  @Nullable ClusterConfig config;
+
+  /** Returns whether an option is one of these connection options. */
+  public static boolean contains(OptionSpec option) {
+    String name = option.longestName();
+    return CREDENTIALS.contains(name)
+        || name.equals(ClusterOptions.METRICS_ENDPOINTS.option())
+        || name.equals(ClusterConfig.OPTION);
   }
 
-  /**
-   * @param heading of these options in the help
-   */
-  public AccessOptions(String heading) {
-    options =
-        SettingOptions.ofGroup(
-            heading,
-            ClusterOptions.METRICS_ENDPOINTS,
-            ClusterOptions.CACERT,
-            ClusterOptions.CERT,
-            ClusterOptions.KEY,
-            ClusterOptions.SERVER_NAME,
-            ClusterOptions.USER,
-            ClusterOptions.PASSWORD_FILE,
-            ClusterOptions.TIMEOUT);
+  /** Returns a warning for each unsafe option that a parsed command was given. */
+  public static List<String> warnings(CommandSpec command) {
+    ParseResult given = command.commandLine().getParseResult();
+    List<String> warnings = new ArrayList<>();
+    if (given.matchedOptionValue(INSECURE, false)) {
+      warnings.add("server certificates are not verified, so anyone can pose as the server.");
+    }
+    if (given.hasMatchedOption(PASSWORD)
+        || (command.findOption(PASSWORD) != null
+            && given.matchedOptionValue("--user", "").contains(":"))) {
+      warnings.add("other users can see the password with ps. Use --password-file instead.");
+    }
+    return warnings;
   }
 
   /** How long to wait for an answer. */
@@ -76,7 +130,7 @@ public final class AccessOptions {
       @Nullable String endpoints, String option, Map<String, String> environment)
       throws UsageException {
     if (timeout().isZero()) {
-      throw new UsageException("--timeout: 0 waits for no answer; give for example 2s");
+      throw new UsageException("--timeout must be more than 0, for example 2s.");
     }
     List<SettingValue> values = new ArrayList<>();
     if (endpoints != null) {
@@ -86,6 +140,10 @@ public final class AccessOptions {
         .given()
         .forEach((setting, text) -> values.add(new SettingValue(setting, text, setting.option())));
     Settings settings = Settings.of(environment, values);
+    settings.usePassword(givenPassword);
+    if (insecure) {
+      settings.skipVerification();
+    }
     if (!settings.faults().isEmpty()) {
       throw new UsageException(settings.faults().getFirst());
     }
@@ -157,10 +215,13 @@ public final class AccessOptions {
         && EtcdctlVariables.isOrigin(name.origin())
         && password == null
         && passwordFile == null) {
-      throw new UsageException(name.where() + "needs ETCDCTL_PASSWORD or --password-file as well");
+      throw new UsageException(name.where() + "also needs ETCDCTL_PASSWORD or --password-file");
     }
     if (password == null && (name == null) != (passwordFile == null)) {
-      throw new UsageException("--user and --password-file belong together; give both or neither");
+      throw new UsageException(
+          name == null
+              ? "--password-file needs --user."
+              : "--user needs a password. Add --password-file FILE.");
     }
     SettingValue server = settings.get(ClusterOptions.SERVER_NAME);
     Access access =
@@ -174,7 +235,7 @@ public final class AccessOptions {
             passwordFile,
             settings.opener());
     try {
-      return Credentials.of(access);
+      return Credentials.of(insecure ? access.unverified() : access);
     } catch (AccessException refused) {
       throw new ProbeException(
           EtcdctlVariables.blamed(settings.ofEtcdctl(), String.valueOf(refused.getMessage())),

@@ -50,91 +50,88 @@ public record ClusterOptions(
   public static final Setting<List<String>> ENDPOINTS =
       Setting.of(
           "endpoints",
-          ValueType.of("URL[,URL]", ValueType.Form.LIST, ValueType::parts),
+          ValueType.of("URL,...", ValueType.Form.LIST, ValueType::parts),
           "127.0.0.1:2379",
-          "client URLs of the members, that of the local member first");
+          "client URLs (default: the etcd on this node). If none is found, 127.0.0.1:2379 is used");
   public static final Setting<List<String>> METRICS_ENDPOINTS =
       Setting.of(
           "metrics-endpoints",
           ValueType.of(
-              "[ENDPOINT=]URL[,...]",
+              "URL,...",
               ValueType.Form.LIST,
-              text -> ValueType.parts(ValueType.filled(text, "[ENDPOINT=]URL[,...]"))),
+              text -> ValueType.parts(ValueType.filled(text, "URL,..."))),
           null,
-          "where members serve HTTP if not at the client URL (--listen-client-http-urls,"
-              + " --listen-metrics-urls): a URL for each endpoint, or http://:PORT for the same"
-              + " port on every host");
+          "where members serve HTTP, if not at the client URL. Pass a URL for each endpoint,"
+              + " ENDPOINT=URL, or http://:PORT for the same port on every host");
   public static final Setting<Path> CACERT =
-      Setting.of("cacert", ValueType.FILE, null, "CA that signed the members' certificates (PEM)");
+      Setting.of("cacert", ValueType.FILE, null, "CA certificate to verify the server (PEM)");
   public static final Setting<Path> CERT =
       Setting.of("cert", ValueType.FILE, null, "client certificate (PEM)");
   public static final Setting<Path> KEY =
-      Setting.of("key", ValueType.FILE, null, "its key (PEM: PKCS#8 or PKCS#1, RSA or EC)");
+      Setting.of("key", ValueType.FILE, null, "client key (PEM). PKCS#8 or PKCS#1, RSA or EC");
   public static final Setting<String> SERVER_NAME =
       Setting.of(
           "server-name",
           ValueType.text("NAME"),
           null,
-          "host name in the members' certificates, if it is not the endpoint's");
+          "host name to expect in the server's certificate");
   public static final Setting<String> USER =
-      Setting.of("user", ValueType.text("NAME"), null, "user, if authentication is on");
+      Setting.of("user", ValueType.text("NAME"), null, "user name, if authentication is enabled");
   public static final Setting<Path> PASSWORD_FILE =
-      Setting.of(
-          "password-file", ValueType.FILE, null, "file whose first line is the user's password");
+      Setting.of("password-file", ValueType.FILE, null, "file with the password in its first line");
   public static final Setting<String> CANARY_KEY =
       Setting.of(
           "canary-key",
           ValueType.text("KEY"),
           "etcd-probe/canary",
-          "key that test reads and test writes refer to; it is never created or changed");
+          "key for test reads and writes. It is never created or changed");
   public static final Setting<Boolean> NO_WRITES =
       Setting.of(
           "no-writes",
           ValueType.SWITCH,
           "false",
-          "send no test writes; then commit latency is not measured");
+          "send no test writes. Commit latency is then not measured");
   public static final Setting<Boolean> NO_DISCOVER =
       Setting.of(
           "no-discover",
           ValueType.SWITCH,
           "false",
-          "watch only the given endpoints, not members that join later");
+          "use only the given endpoints, not all members");
   public static final Setting<Boolean> NO_KEYS =
       Setting.ofLocal(
           "no-keys",
           ValueType.SWITCH,
           "false",
-          "do not watch which keys are written; findings on space and load then name no keys");
+          "do not watch which keys are written. Findings about space and load then name no keys");
   static final Setting<Duration> INTERVAL =
       Setting.ofLocal(
           "interval",
           INTERVALS,
           "2s",
-          "interval of requests to the local member; test writes are sent twice as often");
+          "time between requests to the local member. Test writes are sent twice as often");
   static final Setting<Duration> PEER_INTERVAL =
       Setting.ofLocal(
-          "peer-interval",
-          INTERVALS,
-          "5s",
-          "interval of requests to each source of the other members");
+          "peer-interval", INTERVALS, "5s", "time between requests to the other members");
   public static final Setting<Duration> TIMEOUT =
       Setting.of(
           "timeout",
           ValueType.time(Duration.ofMillis(1), Duration.ofMinutes(1)),
           "2s",
-          "how long to wait for an answer");
+          "timeout of each request");
   public static final Setting<Duration> HEARTBEAT_INTERVAL =
       Setting.of(
           "heartbeat-interval",
-          ValueType.TIME,
+          ValueType.ETCD_TIME,
           null,
-          "heartbeat interval of members whose timing is unknown; without it 100ms is assumed");
+          "the cluster's heartbeat interval. Needed only if it is not 100ms and cannot be detected."
+              + " A bare number means milliseconds");
   public static final Setting<Duration> ELECTION_TIMEOUT =
       Setting.of(
           "election-timeout",
-          ValueType.TIME,
+          ValueType.ETCD_TIME,
           null,
-          "election timeout of members whose timing is unknown; without it 1s is assumed");
+          "the cluster's election timeout. Needed only if it is not 1s and cannot be detected. A"
+              + " bare number means milliseconds");
 
   static final List<Setting<?>> SETTINGS =
       List.of(
@@ -209,7 +206,8 @@ public record ClusterOptions(
     String user = reader.get(USER);
     if (user != null && user.contains(":")) {
       // etcdctl accepts user:password here. The password must not appear in a log.
-      reader.add(USER, "holds a colon; give only the name, and the password in password-file");
+      reader.add(
+          USER, "must not contain a password. Put the password in a file, and set password-file.");
     }
     return new Access(
         reader.get(CACERT),

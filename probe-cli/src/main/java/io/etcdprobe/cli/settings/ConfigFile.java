@@ -55,12 +55,13 @@ final class ConfigFile {
       return;
     }
     YamlNode root =
-        file.read(LARGEST_BYTES, "is larger than 64 KiB, so it is no configuration of etcd-probe");
+        file.read(
+            LARGEST_BYTES, "is larger than 64 KiB, which is too large for a configuration file");
     if (root instanceof Mapping mapping) {
       mapping.entries().forEach(entry -> read(entry, entry.key()));
       manyClusters();
     } else if (root != null && !(root instanceof Scalar scalar && scalar.nothing())) {
-      file.add(root.line(), "", "is not made of lines like 'interval: 1s'");
+      file.add(root.line(), "", "expected keys and values, such as 'interval: 1s'");
     }
   }
 
@@ -76,13 +77,13 @@ final class ConfigFile {
     // probe.interval can also be written as one key.
     Integer before = lines.putIfAbsent(key, entry.line());
     if (before != null) {
-      file.add(entry.line(), key, "is in line " + before + " already; give it once");
+      file.add(entry.line(), key, "already set in line " + before + ". Remove one.");
     } else if (Secrets.isSecret(key)) {
       file.add(entry.line(), key, Secrets.ADVICE);
     } else if (LISTS.contains(key) && entry.value() instanceof Sequence) {
       listed = listed == null ? entry : listed;
     } else if (LISTS.contains(key)) {
-      file.add(entry.line(), key, "takes a list; begin each element with '- name: ...'");
+      file.add(entry.line(), key, "expected a list. Start each item with '- name: ...'.");
     } else if (setting == null) {
       file.add(entry.line(), key, unknown(key));
     } else {
@@ -113,8 +114,8 @@ final class ConfigFile {
 
   private static String unknown(String key) {
     return Settings.isGroup(key)
-        ? "takes keys below it, for example 'interval: 1s', not a value"
-        : "is not a key"
+        ? "expected nested keys, such as 'interval: 1s'"
+        : "unknown key"
             + SpellingSuggestion.suggestion(
                 key, SidecarOptions.SETTINGS.stream().map(Setting::key).toList());
   }

@@ -21,7 +21,7 @@ public final class Endpoints {
    *     source of the value
    */
   public static List<URI> parse(List<String> endpoints, boolean tls) throws UsageException {
-    refuseUsers(endpoints, "give user and password-file instead");
+    refuseUsers(endpoints, "Use --user and --password-file.");
     Set<ClientUrl> met = new HashSet<>();
     List<URI> uris = new ArrayList<>();
     for (String endpoint : endpoints) {
@@ -31,12 +31,12 @@ public final class Endpoints {
       }
       String url = url(text, tls);
       if (!met.add(read(url))) {
-        throw new UsageException(text + " is given twice; give each once");
+        throw new UsageException(text + " is listed twice. Remove one.");
       }
       uris.add(URI.create(url));
     }
     if (uris.isEmpty()) {
-      throw new UsageException("no endpoint is given; give for example 127.0.0.1:2379");
+      throw new UsageException("no endpoint is given. Use a value such as 127.0.0.1:2379.");
     }
     return uris;
   }
@@ -47,7 +47,7 @@ public final class Endpoints {
    */
   static void refuseUsers(List<String> urls, String advice) throws UsageException {
     if (urls.stream().anyMatch(url -> url.contains("@"))) {
-      throw new UsageException("a URL with a user in it is not accepted; " + advice);
+      throw new UsageException("a URL must not contain a user. " + advice);
     }
   }
 

@@ -65,11 +65,12 @@ public final class EtcdctlVariables {
     int colon = both.text().indexOf(':');
     String user = colon < 0 ? both.text() : both.text().substring(0, colon);
     if (user.isBlank()) {
-      throw new UsageException(both.origin() + ": names no user; write name or name:password");
+      throw new UsageException(
+          both.origin() + ": the user name is empty. Use NAME or NAME:PASSWORD.");
     }
     if (colon >= 0 && !password.isEmpty()) {
       throw new UsageException(
-          both.origin() + ": holds a password, and " + PASSWORD + " does, too; set one of them");
+          both.origin() + " and " + PASSWORD + " both contain a password. Remove one.");
     }
     String held = colon < 0 ? password : both.text().substring(colon + 1);
     SettingValue name = new SettingValue(ClusterOptions.USER, user, both.origin());

@@ -19,13 +19,13 @@ public record FleetOptions(@Nullable Path clusters, Duration interval) {
           "fleet",
           ValueType.file("FILE|DIR"),
           null,
-          "file or folder that lists many clusters to watch, instead of the local member's");
+          "watch the clusters listed in a file or directory");
   static final Setting<Duration> INTERVAL =
       Setting.ofFixed(
           "fleet-interval",
           ValueType.time(Duration.ofSeconds(5), Duration.ofMinutes(1)),
           "15s",
-          "time between two rounds of requests to each of them while nothing is unusual");
+          "time between polls of a healthy cluster in a fleet");
 
   static final List<Setting<?>> SETTINGS = List.of(FLEET, INTERVAL);
 

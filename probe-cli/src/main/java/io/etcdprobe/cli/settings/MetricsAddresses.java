@@ -33,7 +33,7 @@ public final class MetricsAddresses {
    */
   public static MetricsEndpoints parse(List<String> given, List<URI> endpoints, boolean tls)
       throws UsageException {
-    Endpoints.refuseUsers(given, "write for example http://127.0.0.1:2381");
+    Endpoints.refuseUsers(given, "Use a value such as http://127.0.0.1:2381.");
     Map<URI, URI> byEndpoint = new LinkedHashMap<>();
     List<URI> inOrder = new ArrayList<>();
     URI everywhere = null;
@@ -45,13 +45,13 @@ public final class MetricsAddresses {
       }
       if (text.matches("(?i)(https?://)?:[0-9]{1,5}")) {
         if (everywhere != null) {
-          throw new UsageException("a port for all members is given twice; give one");
+          throw new UsageException("the port for all members is given twice. Remove one.");
         }
         everywhere = everywhere(text);
       } else if (equals > 0) {
         URI endpoint = Endpoints.parse(List.of(text.substring(0, equals)), tls).getFirst();
         if (byEndpoint.put(endpoint, url(text.substring(equals + 1))) != null) {
-          throw new UsageException(endpoint + " has two addresses; give it one");
+          throw new UsageException(endpoint + " has two addresses. Remove one.");
         }
       } else {
         inOrder.add(url(text));
@@ -59,7 +59,7 @@ public final class MetricsAddresses {
     }
     if (inOrder.size() > endpoints.size()) {
       throw new UsageException(
-          "there are more URLs than endpoints; give one for each endpoint, or ENDPOINT=URL");
+          "there are more URLs than endpoints. Pass one for each endpoint, or use ENDPOINT=URL.");
     }
     for (int i = 0; i < inOrder.size(); i++) {
       byEndpoint.putIfAbsent(endpoints.get(i), inOrder.get(i));
@@ -78,13 +78,13 @@ public final class MetricsAddresses {
     String reason = ClientUrl.unusable(url);
     if (reason != null) {
       throw new UsageException(
-          "'" + text + "': " + reason + "; write for example http://127.0.0.1:2381");
+          "'" + text + "': " + reason + ". Use a value such as http://127.0.0.1:2381.");
     }
     try {
       return new URI(url.replaceFirst("/(metrics)?$", ""));
     } catch (URISyntaxException malformed) {
       throw new UsageException(
-          "'" + text + "' is not a URL; write for example http://127.0.0.1:2381");
+          "'" + text + "' is not a URL. Use a value such as http://127.0.0.1:2381.");
     }
   }
 }

@@ -26,26 +26,25 @@ public record OutputOptions(
           "listen",
           ValueType.of("HOST:PORT", ValueType.Form.SINGLE, ListenAddress::parseOrOff),
           "127.0.0.1:9579",
-          "where to serve metrics, health and the status page; off: nowhere");
+          "HTTP address, or off. Serves metrics, health and the status page");
   static final Setting<Path> WEB_CONFIG =
       Setting.of(
           "web-config",
           ValueType.FILE,
           null,
-          "file with TLS and users of the listener, in the format of Prometheus' exporters");
+          "file with TLS and users for the HTTP server. It has the format of Prometheus exporters");
   static final Setting<EventTarget> EVENTS =
       Setting.of(
           "events",
           ValueType.of("stdout|FILE|off", ValueType.Form.SINGLE, EventTarget::parse),
           "stdout",
-          "where to write events (start, change and end of findings), a JSON object a line; off:"
-              + " nowhere");
+          "where to log findings. Writes a line of JSON when a finding opens, changes or closes");
   public static final Setting<Path> RECORD =
       Setting.ofLocal(
           "record",
           ValueType.FILE,
           null,
-          "record the watch in FILE, for etcd-probe explain; FILE and FILE.1 take 16 MB at most");
+          "record the results for etcd-probe explain. FILE and FILE.1 use at most 16 MB");
 
   /** The file for a trace. */
   public static final Setting<Path> TRACE =
@@ -53,8 +52,7 @@ public record OutputOptions(
           "trace",
           ValueType.FILE,
           null,
-          "record everything the rules see in FILE, for watch --replay; FILE and FILE.1 take 64 MB"
-              + " at most");
+          "record all readings for watch --replay. FILE and FILE.1 use at most 64 MB");
 
   static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, RECORD, TRACE);
 
@@ -77,7 +75,7 @@ public record OutputOptions(
     if (trace != null
         && record != null
         && trace.toAbsolutePath().normalize().equals(record.toAbsolutePath().normalize())) {
-      throw new UsageException("trace and record are the same file. Give each its own");
+      throw new UsageException("trace and record are the same file. Use two different files.");
     }
   }
 }

@@ -22,28 +22,28 @@ public record ProbeOptions(
           "probe-dir",
           ValueType.file("DIR"),
           null,
-          "directory on etcd's disk to write to; without it the disk is not probed");
+          "directory on etcd's disk for test writes. Without it the disk is not probed");
   static final Setting<Path> DATA =
       Setting.ofLocal(
           "data-volume",
           ValueType.file("DIR"),
           null,
-          "directory on the volume of etcd's database, if probe-dir is on a separate WAL volume and"
-              + " etcd's process is not visible; nothing is written there");
+          "directory on the volume of etcd's database. Needed only if probe-dir is on a separate"
+              + " WAL volume and etcd's process is not visible. Nothing is written there");
   static final Setting<Duration> INTERVAL =
       Setting.of(
           "probe.interval",
           ValueType.time(ClusterOptions.SHORTEST_INTERVAL, Duration.ofMinutes(5)),
           "1s",
-          "time between two writes of the probe");
+          "time between test writes to the disk");
   static final Setting<Long> SIZE =
-      Setting.of("probe.size", ValueType.bytes(1 << 16), "2300", "size of one write");
+      Setting.of("probe.size", ValueType.bytes(1 << 16), "2300", "size of one test write");
   static final Setting<Boolean> OFF =
       Setting.of(
           "probe.off",
           ValueType.SWITCH,
           "false",
-          "write nothing to probe-dir, only monitor its volume and device");
+          "monitor the volume of probe-dir without writing");
 
   static final List<Setting<?>> SETTINGS = List.of(DIRECTORY, DATA, INTERVAL, SIZE, OFF);
 

@@ -12,7 +12,7 @@ import java.util.Set;
 public final class Secrets {
 
   public static final String ADVICE =
-      "a secret must not be here; write it to a file of its own and give that as password-file";
+      "secrets are not accepted here. Put the password in a file, and set password-file.";
 
   private static final Set<String> NAMES =
       Set.of("password", "pass", "passwd", "pw", "secret", "token", "probe.password");
@@ -31,7 +31,7 @@ public final class Secrets {
   public static Optional<String> exposure(ClusterOptions.Secret secret) {
     return exposed(secret.file())
         ? Optional.of(
-            "%s: %s is readable by all users of this machine; chmod o-r"
+            "%1$s: all users can read %2$s. Restrict it: chmod o-r %2$s"
                 .formatted(secret.setting(), secret.file()))
         : Optional.empty();
   }

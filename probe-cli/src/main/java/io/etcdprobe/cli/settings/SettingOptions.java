@@ -4,10 +4,8 @@ import io.etcdprobe.cli.common.UsageException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
@@ -20,59 +18,33 @@ import picocli.CommandLine.Spec;
 public final class SettingOptions {
 
   private final List<Setting<?>> settings;
-  private final String heading;
   private final boolean overriding;
-  private final Function<Setting<?>, String> meaning;
   private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
 
-  private SettingOptions(
-      List<Setting<?>> settings,
-      String heading,
-      boolean overriding,
-      Function<Setting<?>, String> meaning) {
+  private SettingOptions(List<Setting<?>> settings, boolean overriding) {
     this.settings = settings;
-    this.heading = heading;
     this.overriding = overriding;
-    this.meaning = meaning;
   }
 
-  /** Options of a command that takes these settings from the command line alone. */
+  /** Returns options for a command other than the sidecar. */
   public static SettingOptions of(Setting<?>... settings) {
-    return ofGroup("", settings);
-  }
-
-  /** The same, under a heading of their own in the help if it is not empty. */
-  static SettingOptions ofGroup(String heading, Setting<?>... settings) {
-    return new SettingOptions(List.of(settings), heading, false, SettingOptions::described);
-  }
-
-  /** The same with another text in the help. */
-  static SettingOptions described(Function<Setting<?>, String> meaning, Setting<?>... settings) {
-    return new SettingOptions(List.of(settings), "", false, meaning);
+    return new SettingOptions(List.of(settings), false);
   }
 
   /**
-   * Options for all settings, which override those of a file or of the environment. Their texts are
-   * read together with the others, so that all faults are reported at once.
+   * Returns options for all settings, which override the file and the environment. Their values are
+   * parsed together with those, so that all errors are reported at once.
    */
   public static SettingOptions overriding() {
-    return new SettingOptions(SidecarOptions.SETTINGS, "", true, SettingOptions::described);
+    return new SettingOptions(SidecarOptions.SETTINGS, true);
   }
 
   @Spec(Spec.Target.MIXEE)
   void addTo(CommandSpec command) {
-    ArgGroupSpec.Builder group = ArgGroupSpec.builder().heading(heading).validate(false);
     for (Setting<?> setting : settings) {
       OptionSpec option = option(setting);
       options.put(setting, option);
-      if (heading.isEmpty()) {
-        command.addOption(option);
-      } else {
-        group.addArg(option);
-      }
-    }
-    if (!heading.isEmpty()) {
-      command.addArgGroup(group.build());
+      command.addOption(option);
     }
   }
 
@@ -81,8 +53,7 @@ public final class SettingOptions {
     OptionSpec.Builder option =
         OptionSpec.builder(setting.option())
             .paramLabel(type.label())
-            .hideParamSyntax(type.form() == ValueType.Form.LIST)
-            .description(meaning.apply(setting));
+            .description(described(setting));
     return switch (type.form()) {
       case LIST -> option.arity("1").type(List.class).auxiliaryTypes(String.class).build();
       case SWITCH ->
@@ -98,9 +69,18 @@ public final class SettingOptions {
     };
   }
 
-  private static String described(Setting<?> setting) {
-    boolean shown = setting.fallback() != null && setting.type().form() != ValueType.Form.SWITCH;
-    return setting.meaning() + (shown ? " (default: " + setting.fallback() + ")" : "");
+  /** Returns the first sentence with the default for the short help, and then the rest. */
+  private static String[] described(Setting<?> setting) {
+    String[] lines = setting.meaning().split("\\. ", 2);
+    if (setting.fallback() != null
+        && setting.type().form() != ValueType.Form.SWITCH
+        && !lines[0].contains("(default: ")) {
+      lines[0] += " (default: " + setting.fallback() + ")";
+    }
+    if (lines.length > 1) {
+      lines[1] += ".";
+    }
+    return lines;
   }
 
   /** Has picocli refuse a malformed duration or size, as it does for all other options. */
@@ -113,7 +93,7 @@ public final class SettingOptions {
     return text;
   }
 
-  /** The texts of the options that were given. */
+  /** Returns the values from the command line, or else from the file of {@code --config}. */
   public Map<Setting<?>, String> given() {
     Map<Setting<?>, String> texts = new LinkedHashMap<>();
     options.forEach((setting, option) -> {
@@ -122,6 +102,10 @@ public final class SettingOptions {
         texts.put(setting, String.join(",", list.stream().map(String::valueOf).toList()));
       } else if (value != null) {
         texts.put(setting, value.toString());
+      } else {
+        ClusterConfig.of(option.command())
+            .value(setting)
+            .ifPresent(text -> texts.put(setting, text));
       }
     });
     return texts;

@@ -70,9 +70,9 @@ final class SettingReader {
     SettingValue first = settings.get(one);
     SettingValue second = settings.get(other);
     if (first != null && second == null) {
-      add(first, "needs " + inWordsOf(first, other) + " as well");
+      add(first, "also needs " + inWordsOf(first, other));
     } else if (first == null && second != null) {
-      add(second, "needs " + inWordsOf(second, one) + " as well");
+      add(second, "also needs " + inWordsOf(second, one));
     }
   }
 
@@ -82,7 +82,7 @@ final class SettingReader {
       return other.key();
     }
     return ClusterOptions.PASSWORD_FILE.equals(other)
-        ? "ETCDCTL_PASSWORD or a password-file"
+        ? "ETCDCTL_PASSWORD or password-file"
         : EtcdctlVariables.name(other);
   }
 

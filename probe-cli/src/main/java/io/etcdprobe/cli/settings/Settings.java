@@ -51,6 +51,7 @@ public final class Settings {
   private @Nullable LocalEtcd local;
   private FileOpener opener = FileOpener.PLAIN;
   private boolean foundTls;
+  private boolean unverified;
 
   private Settings() {
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
@@ -137,6 +138,30 @@ public final class Settings {
     }
   }
 
+  /**
+   * Takes the password from the command line, as etcdctl does.
+   *
+   * @param given the value of {@code --password}, or null to look for {@code --user NAME:PASSWORD}
+   */
+  void usePassword(@Nullable String given) {
+    SettingValue user = get(ClusterOptions.USER);
+    int colon = user == null ? -1 : user.text().indexOf(':');
+    if (user != null && colon >= 0) {
+      if (given != null) {
+        faults.add("--user and --password both contain a password. Remove one.");
+      }
+      set(new SettingValue(ClusterOptions.USER, user.text().substring(0, colon), user.origin()));
+      password = new Password(user.text().substring(colon + 1));
+    } else if (given != null) {
+      password = new Password(given);
+    }
+  }
+
+  /** Records that server certificates are not verified, which implies TLS. */
+  void skipVerification() {
+    unverified = true;
+  }
+
   private void variable(String name, String value) {
     if (!name.startsWith(PREFIX)
         || OTHERS.contains(name)
@@ -154,7 +179,7 @@ public final class Settings {
             + ": "
             + (Secrets.isSecret(name.substring(PREFIX.length()))
                 ? Secrets.ADVICE
-                : "is not a variable of etcd-probe"
+                : "unknown variable"
                     + SpellingSuggestion.suggestion(
                         name, SidecarOptions.SETTINGS.stream().map(Setting::variable).toList())));
   }
@@ -174,6 +199,7 @@ public final class Settings {
    */
   boolean impliesTls() {
     return foundTls
+        || unverified
         || given(ClusterOptions.CACERT)
         || given(ClusterOptions.CERT)
         || given(ClusterOptions.SERVER_NAME)
@@ -314,7 +340,7 @@ public final class Settings {
 
   private String origin(SettingValue value) {
     return value.setting().equals(ClusterOptions.USER) && password != null
-        ? value.origin() + " (its password: " + passwordOrigin + ")"
+        ? value.origin() + " (password from " + passwordOrigin + ")"
         : value.origin();
   }
 

@@ -53,12 +53,11 @@ public record SidecarOptions(
         continue;
       }
       if (value.setting().local()) {
-        reader.add(
-            value.setting(),
-            "is for a sidecar beside a member, and many clusters are listed; remove it");
+        reader.add(value.setting(), "does not apply to a fleet. Remove it.");
       } else if (ClusterOptions.isOfCluster(value.setting())) {
         reader.add(
-            value.setting(), "is of one cluster, and many are listed; write it there or remove it");
+            value.setting(),
+            "applies to a single cluster. Set it for each cluster in the fleet file.");
       }
     }
   }

@@ -9,28 +9,9 @@ import picocli.CommandLine.Mixin;
 /** The options for a cluster's heartbeat interval and election timeout. */
 public final class TimingOptions {
 
-  @Mixin private final SettingOptions options;
-
-  /** With the settings' own meaning: of members whose timing is unknown. */
-  public TimingOptions() {
-    options = SettingOptions.of(ClusterOptions.HEARTBEAT_INTERVAL, ClusterOptions.ELECTION_TIMEOUT);
-  }
-
-  /**
-   * @param meaning for the help, with NAME for the name of the time and DEFAULT for etcd's default
-   */
-  public TimingOptions(String meaning) {
-    options =
-        SettingOptions.described(
-            setting ->
-                meaning
-                    .replace("NAME", setting.key().replace('-', ' '))
-                    .replace(
-                        "DEFAULT",
-                        ClusterOptions.HEARTBEAT_INTERVAL.equals(setting) ? "100ms" : "1s"),
-            ClusterOptions.HEARTBEAT_INTERVAL,
-            ClusterOptions.ELECTION_TIMEOUT);
-  }
+  @Mixin
+  private final SettingOptions options =
+      SettingOptions.of(ClusterOptions.HEARTBEAT_INTERVAL, ClusterOptions.ELECTION_TIMEOUT);
 
   /** Whether both are given. */
   public boolean complete() {

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.SizeText;
 import io.etcdprobe.cli.common.UsageException;
@@ -54,6 +55,13 @@ public record ValueType<T>(
 
   /** A duration with its unit. */
   static final ValueType<Duration> TIME = of("TIME", Form.SINGLE, new DurationText()::convert);
+
+  /** A duration, where a bare number means milliseconds as in etcd's own flags. */
+  static final ValueType<Duration> ETCD_TIME =
+      of(
+          "TIME",
+          Form.SINGLE,
+          text -> TIME.parser.parse(text.matches("[0-9]+") ? text + "ms" : text));
 
   /** The name of a file. */
   static final ValueType<Path> FILE = file("FILE");
@@ -126,17 +134,17 @@ public record ValueType<T>(
       List<String> texts = new ArrayList<>();
       for (YamlNode element : list.elements()) {
         if (!(element instanceof Scalar scalar) || scalar.nothing()) {
-          throw new UsageException("takes a list of single values");
+          throw new UsageException("expected a list of plain values");
         }
         texts.add(scalar.text());
       }
       return String.join(",", texts);
     }
     if (!(node instanceof Scalar scalar)) {
-      throw new UsageException("takes one value (" + label + "), not a structure");
+      throw new UsageException("expected a single value (" + label + ")");
     }
     if (scalar.nothing() || scalar.text().isEmpty()) {
-      throw new UsageException("has no value; give one (" + label + ") or remove the line");
+      throw new UsageException("has no value. Set one (" + label + "), or remove the line.");
     }
     return scalar.text();
   }
@@ -148,7 +156,7 @@ public record ValueType<T>(
 
   static String filled(String text, String label) throws UsageException {
     if (text.isBlank()) {
-      throw new UsageException("is empty; give a value (" + label + ") or leave it out");
+      throw new UsageException("is empty. Set a value (" + label + "), or remove it.");
     }
     return text;
   }
@@ -165,7 +173,7 @@ public record ValueType<T>(
     return switch (text) {
       case "true" -> true;
       case "false" -> false;
-      default -> throw new UsageException("'" + text + "' is neither true nor false");
+      default -> throw new UsageException(Choices.invalid(text, List.of("true", "false")));
     };
   }
 

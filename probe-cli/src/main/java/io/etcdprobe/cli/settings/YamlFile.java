@@ -49,7 +49,7 @@ public final class YamlFile implements YamlFaults {
     } catch (NoSuchFileException missing) {
       add("does not exist");
     } catch (AccessDeniedException denied) {
-      add("is not readable by this user");
+      add("cannot be read: permission denied");
     } catch (CharacterCodingException binary) {
       add("is not UTF-8 text");
     } catch (IOException unreadable) {

@@ -126,7 +126,7 @@ final class FleetSidecar implements AutoCloseable {
         return files.read();
       } catch (UsageException missing) {
         if (!logged) {
-          log.write("clusters", "clusters: " + missing.getMessage() + "; waiting for it");
+          log.write("clusters", "waiting for the fleet file: " + missing.getMessage());
         }
         TimeUnit.SECONDS.sleep(1);
       }
@@ -188,7 +188,7 @@ final class FleetSidecar implements AutoCloseable {
         .filter(fault -> !faults.contains(fault))
         .forEach(fault -> log.write("clusters " + fault, fault));
     faults = now.faults();
-    now.exposure().ifPresent(warning -> log.write("exposure", "clusters: " + warning));
+    now.exposure().ifPresent(warning -> log.write("exposure", "fleet: " + warning));
   }
 
   /** Runs until a signal ends it. */
@@ -202,7 +202,7 @@ final class FleetSidecar implements AutoCloseable {
             + Version.revision()
             + "; watching "
             + Quantity.count(fleet.report().clusters().size(), "cluster", "clusters")
-            + " of "
+            + " from "
             + options.fleet().clusters()
             + (listener == null ? "" : "; " + listener.state()));
     loop.run(this::look, () -> SECOND_NANOS, log);
@@ -233,10 +233,10 @@ final class FleetSidecar implements AutoCloseable {
       follow(files.read());
       log.write(
           "reload",
-          "clusters read again; watching "
+          "reloaded the fleet, now watching "
               + Quantity.count(plan.clusters().size(), "cluster", "clusters"));
     } catch (UsageException refused) {
-      log.write("reload", "clusters: " + refused.getMessage() + "; the old ones are kept");
+      log.write("reload", "reload failed, keeping the previous clusters: " + refused.getMessage());
     }
   }
 

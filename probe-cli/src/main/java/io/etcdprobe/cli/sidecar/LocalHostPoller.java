@@ -64,7 +64,7 @@ final class LocalHostPoller implements AutoCloseable {
     this.stalled = stalled;
     this.pauses = pauses;
     long now = System.nanoTime();
-    this.host = ReadResult.failed(now, now, trouble("no directory on its volume is given"));
+    this.host = ReadResult.failed(now, now, trouble("probe-dir is not set"));
   }
 
   /**
@@ -201,7 +201,7 @@ final class LocalHostPoller implements AutoCloseable {
     ReadResult<HostReading> last = host;
     long now = System.nanoTime();
     return directory != null && now - last.endNanos() > STALE_NANOS
-        ? ReadResult.failed(last.endNanos(), now, trouble("the volume does not answer"))
+        ? ReadResult.failed(last.endNanos(), now, trouble("the volume is not responding"))
         : last;
   }
 

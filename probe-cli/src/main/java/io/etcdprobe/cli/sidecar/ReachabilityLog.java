@@ -43,8 +43,7 @@ final class ReachabilityLog {
     for (String source : Set.copyOf(failing.keySet())) {
       Integer times = member.troubles().containsKey(source) ? null : failing.remove(source);
       if (times != null && times >= OFTEN) {
-        log.write(
-            member.endpoint() + " " + source, label(member) + " answers " + source + " again");
+        log.write(member.endpoint() + " " + source, label(member) + ": " + source + " works again");
       }
     }
     member
@@ -53,7 +52,7 @@ final class ReachabilityLog {
           if (failing.merge(source, 1, Integer::sum) == OFTEN) {
             log.write(
                 member.endpoint() + " " + source,
-                label(member) + " does not answer " + source + ": " + why);
+                label(member) + ": " + source + " failed: " + why);
           }
         });
   }
@@ -66,12 +65,12 @@ final class ReachabilityLog {
 
   private static String line(MemberReport member, @Nullable Boolean before) {
     if (member.reachable()) {
-      return label(member) + (before == null ? " answers" : " answers again");
+      return label(member) + (before == null ? " is reachable" : " is reachable again");
     }
     String why =
         member.troubles().containsKey("status")
             ? member.troubles().get("status")
-            : member.troubles().values().stream().findFirst().orElse("no answer in time");
-    return label(member) + " does not answer: " + why;
+            : member.troubles().values().stream().findFirst().orElse("timed out");
+    return label(member) + " is unreachable: " + why;
   }
 }

@@ -28,12 +28,12 @@ final class ServiceLoop {
       try {
         step.take(reload.getAndSet(false));
       } catch (RuntimeException defect) {
-        log.write("defect", "defect in etcd-probe, please report it: " + defect);
+        log.write("defect", "internal error (please report this bug): " + defect);
       }
       log.tick();
       timer.await(intervalNanos.getAsLong());
     }
-    log.write("end", "ending");
+    log.write("end", "shutting down");
   }
 
   void requestStop() {

@@ -145,12 +145,12 @@ public final class Sidecar implements AutoCloseable {
         + options.cluster().endpoints().stream()
             .map(Object::toString)
             .collect(Collectors.joining(", "))
-        + (options.cluster().canary().written() ? "" : ", writing nothing there")
+        + (options.cluster().canary().written() ? "" : " without test writes")
         + "; "
         + (probe.directory() == null
-            ? "no disk is probed (probe-dir is not set)"
+            ? "not probing the disk (probe-dir is not set)"
             : probe.off()
-                ? "looking at " + probe.directory() + " without writing (probe.off)"
+                ? "monitoring " + probe.directory() + " without writing (probe.off)"
                 : "probing " + probe.directory())
         + (listener == null ? "" : "; " + listener.state());
   }
@@ -235,13 +235,14 @@ public final class Sidecar implements AutoCloseable {
       log.write(
           "reload",
           changed.isEmpty()
-              ? "configuration read again: nothing changed"
-              : "configuration read again: "
+              ? "reloaded the configuration: nothing changed"
+              : "reloaded the configuration: "
                   + changed.stream().map(Setting::key).collect(Collectors.joining(", "))
                   + " changed");
       warnOfExposure();
     } catch (FaultsException | UsageException refused) {
-      log.write("reload", "configuration refused, the old one is kept: " + refused.getMessage());
+      log.write(
+          "reload", "reload failed, keeping the previous configuration: " + refused.getMessage());
     }
   }
 

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.sidecar;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.settings.Secrets;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
@@ -28,55 +28,52 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sidecar",
     description = {
-      "Runs beside an etcd member: watches the cluster, writes to the disk at a low rate, and"
-          + " serves metrics and a status page. With --fleet it runs anywhere and watches many"
-          + " clusters.",
+      "Run beside etcd and serve metrics and a status page.",
+      "Watches the cluster and probes the disk at a low rate.",
       "",
-      "SIGHUP reads the configuration again; SIGTERM ends it.",
-      ""
+      "With --fleet it runs anywhere and watches many clusters. SIGHUP reloads the configuration,"
+          + " and SIGTERM stops it."
     },
     footer = {
-      "",
-      "Each option is also a key of the file (--probe-interval: interval below probe) and an"
-          + " environment variable (ETCD_PROBE_PROBE_INTERVAL; for the file itself"
-          + " ETCD_PROBE_CONFIG). The first of these that is set counts: option, variable, file,"
-          + " etcdctl's variable (ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY,"
-          + " ETCDCTL_USER, ETCDCTL_PASSWORD), default."
+      "Each option is also a key in the file and an environment variable. For example,"
+          + " --probe-interval is probe.interval and ETCD_PROBE_PROBE_INTERVAL. ETCD_PROBE_CONFIG"
+          + " names the file.",
+      "An option overrides a variable, and a variable overrides the file. etcdctl's variables come"
+          + " last: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER and"
+          + " ETCDCTL_PASSWORD."
     },
     exitCodeList = {
-      "0:ended by SIGTERM or SIGINT; with --check-config: the configuration is valid",
-      "3:an error in the configuration or a key, or a port in use",
-      "75:temporary failure, for example too few threads; start it again"
+      "0:OK: stopped by SIGTERM or SIGINT, or --check-config found no error",
+      "3:UNKNOWN: an invalid configuration or key, or a port in use",
+      "75:temporary failure, such as too few threads. Start it again"
     })
+@CommandHelp(
+    task = CommandHelp.Task.OPERATE,
+    examples = {
+      "sudo etcd-probe sidecar --probe-dir /var/lib/etcd",
+      "etcd-probe sidecar --config /etc/etcd-probe/probe.yaml --check-config",
+      "etcd-probe sidecar --fleet clusters.yaml --listen :9579"
+    },
+    options = {"--config", "--check-config", "--endpoints", "--probe-dir", "--listen", "--fleet"})
 public final class SidecarCommand extends ProbeCommand {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--config", paramLabel = "FILE", description = "YAML file with the keys below")
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "read the options from a YAML file")
   private @Nullable Path config;
 
-  @Option(
-      names = "--check-config",
-      description = "print each setting and its origin, or a line for each fault, and end")
+  @Option(names = "--check-config", description = "validate and print the configuration, then exit")
   private boolean checkConfig;
 
   @Mixin private final SettingOptions settings = SettingOptions.overriding();
-
-  /** Known only so that it can be refused without repeating the value. */
-  @Option(
-      names = {"--password", "--pass", "--token"},
-      arity = "0..1",
-      fallbackValue = "",
-      hidden = true)
-  private @Nullable String secret;
 
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
     CarrierWatchdog.start();
-    if (secret != null) {
-      throw new UsageException("--password: " + Secrets.ADVICE);
-    }
     Map<Setting<?>, String> given = settings.given();
     Sidecar.Configuration source = () -> Settings.of(config, System.getenv(), given);
     if (checkConfig) {
@@ -104,7 +101,7 @@ public final class SidecarCommand extends ProbeCommand {
     Path file = Settings.file(config, System.getenv());
     for (boolean logged = false; file != null && Files.notExists(file); logged = true) {
       if (!logged) {
-        logChanges(List.of(file + " does not exist; waiting for it"));
+        logChanges(List.of("waiting for " + file + ", which does not exist yet"));
       }
       TimeUnit.SECONDS.sleep(1);
     }

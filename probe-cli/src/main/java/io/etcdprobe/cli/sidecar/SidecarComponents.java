@@ -286,7 +286,7 @@ final class SidecarComponents implements AutoCloseable {
       try {
         watchAnew(options);
         heatmapFile.restore(recorder(), endpoints(options));
-        log.write("access", "certificates, keys and password can be used now");
+        log.write("access", "loaded the credentials");
       } catch (UsageException changed) {
         // It is tried again, and meanwhile the watch reports it.
       }

@@ -146,7 +146,7 @@ final class SidecarListener implements AutoCloseable {
 
   /** {@code listening on 127.0.0.1:9579}, or that it does not. */
   synchronized String state() {
-    return listener == null ? "not listening yet, and trying again" : "listening on " + this;
+    return listener == null ? "not listening yet (will retry)" : "listening on " + this;
   }
 
   @Override

@@ -41,8 +41,8 @@ final class StartCache {
         .filter(cache -> maps.stream().noneMatch(line -> line.endsWith(" " + cache)))
         .findFirst()
         .map(cache ->
-            ("starts without %s and needs about 18 MB more memory: it was never made, or the"
-                    + " files beside it have changed or lost their times; run %s once")
+            ("using about 18 MB more memory because the startup cache %s is missing or outdated. To"
+                    + " rebuild it, run: %s")
                 .formatted(cache, Path.of(cache).resolveSibling("make-caches")));
   }
 }

@@ -137,9 +137,7 @@ final class WatchedCluster implements AutoCloseable {
       noticed = notices;
       log.write(
           "access",
-          notices.isEmpty()
-              ? "certificates, keys and password can be used again"
-              : String.join("; ", notices));
+          notices.isEmpty() ? "the credentials are valid again" : String.join("; ", notices));
     }
   }
 

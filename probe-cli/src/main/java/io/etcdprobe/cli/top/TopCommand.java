@@ -1,13 +1,14 @@
 package io.etcdprobe.cli.top;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
-import io.etcdprobe.cli.common.TextOrJson;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -46,22 +47,23 @@ import picocli.CommandLine.Option;
 @Command(
     name = "top",
     description = {
-      "Shows which keys of an etcd cluster are written most, which requests its members"
-          + " serve, and how its databases grow.",
+      "Show who writes to etcd and how the database grows.",
       "",
-      "Watches the keys of one member, a follower if there is one, and needs the right to read"
-          + " them. Values are not kept. Ends early if the member sends more than 4 MB a second.",
-      ""
-    },
-    footer = {
-      "",
-      "Missing options are taken from etcdctl's variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT,"
-          + " ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER, ETCDCTL_PASSWORD."
+      "Watches the keys of one member, preferably a follower, and needs permission to read them."
+          + " Values are not kept. Stops early if the member sends more than 4 MB per second."
     },
     exitCodeList = {
-      "0:counted, also if nothing was written",
-      "3:no member could be watched, or wrong usage"
+      "0:OK: the writes were counted, even if there were none",
+      "3:UNKNOWN: no member could be watched, or a usage error"
     })
+@CommandHelp(
+    task = CommandHelp.Task.DIAGNOSE,
+    examples = {
+      "sudo etcd-probe top # the etcd on this node",
+      "etcd-probe top --endpoints 10.0.0.1:2379 --duration 1m",
+      "sudo etcd-probe top --prefix /registry/events/ # only Kubernetes events"
+    },
+    options = {"--endpoints", "--duration", "--prefix", "--format"})
 public final class TopCommand extends ProbeCommand {
 
   @Mixin private final SettingOptions cluster = SettingOptions.of(ClusterOptions.ENDPOINTS);
@@ -80,7 +82,7 @@ public final class TopCommand extends ProbeCommand {
       names = "--prefix",
       paramLabel = "KEY",
       defaultValue = "",
-      description = "count only keys that begin so, for example /registry/ (default: all)")
+      description = "count only keys with this prefix")
   private String prefix;
 
   @Option(
@@ -91,7 +93,7 @@ public final class TopCommand extends ProbeCommand {
   @Option(names = "--live", description = "count again and again, until Ctrl-C")
   private boolean live;
 
-  @Mixin private final TextOrJson format = new TextOrJson();
+  @Mixin private final FormatOption format = FormatOption.textOrJson();
 
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile @Nullable TopReader reader;

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.watch;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
+import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
-import io.etcdprobe.cli.common.Format;
+import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
-import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
@@ -40,24 +40,26 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "watch",
     description = {
-      "Watches an etcd cluster and reports the member that endangers it, with the cause and"
-          + " advice.",
-      "",
-      "Needs no Prometheus. Its test writes store nothing; --no-writes turns them off.",
-      ""
+      "Watch a cluster live, and see which member is in trouble and why.",
+      "Its test writes store nothing in etcd."
     },
     footer = {
-      "",
-      "Missing options are taken from etcdctl's variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT,"
-          + " ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER, ETCDCTL_PASSWORD."
+      "The exit status is that of the last result. With --format json, each result is one line."
     },
-    exitCodeListHeading = "%nExit status (of the last report):%n",
     exitCodeList = {
-      "0:nothing to act on; the output notes missing disk figures",
-      "1:a warning",
-      "2:something critical",
-      "3:no member answered, or wrong usage"
+      "0:OK",
+      "1:WARNING",
+      "2:CRITICAL",
+      "3:UNKNOWN: no member responded, or a usage error"
     })
+@CommandHelp(
+    task = CommandHelp.Task.DIAGNOSE,
+    examples = {
+      "sudo etcd-probe watch # the etcd on this node",
+      "etcd-probe watch --endpoints 10.0.0.1:2379 # a remote cluster",
+      "sudo etcd-probe watch --duration 1h > watch.log # one line for each change"
+    },
+    options = {"--endpoints", "--cacert", "--cert", "--key", "--duration", "--format"})
 public final class WatchCommand extends ProbeCommand {
 
   private static final Duration JUDGE_EVERY = Duration.ofSeconds(1);
@@ -83,22 +85,17 @@ public final class WatchCommand extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "1s",
-      description = "interval of requests to each source (default: ${DEFAULT-VALUE})")
+      description = "time between requests (default: 1s, or 15s with --fleet)")
   private Duration interval;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "how long to watch (default: until interrupted)")
+      description = "stop after this time (default: run until you quit)")
   private @Nullable Duration length;
 
-  @Option(
-      names = "--format",
-      paramLabel = "text|json",
-      defaultValue = "text",
-      description = "what to print; json is one object a line (default: ${DEFAULT-VALUE})")
-  private Format format;
+  @Mixin private final FormatOption format = FormatOption.textOrJson();
 
   @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
   private boolean noColor;
@@ -106,15 +103,13 @@ public final class WatchCommand extends ProbeCommand {
   @Option(
       names = "--fleet",
       paramLabel = "FILE|DIR",
-      description =
-          "watch the clusters listed in FILE, or in the files in DIR; --interval is then the time"
-              + " between two rounds (default: 15s)")
+      description = "watch the clusters listed in a file or directory")
   private @Nullable Path fleet;
 
   @Option(
       names = "--replay",
       paramLabel = "FILE",
-      description = "run the rules over a file of --trace instead of a cluster")
+      description = "replay a file from --trace instead of watching")
   private @Nullable Path replay;
 
   @Option(names = "--real-time", description = "replay at the recorded speed")
@@ -133,21 +128,17 @@ public final class WatchCommand extends ProbeCommand {
   public Integer call() throws Exception {
     LibraryLogs.silence();
     CarrierWatchdog.start();
-    if (new OutputAudience(format).monitors()) {
-      throw new UsageException(
-          "--format " + format + " prints one verdict. Use etcd-probe check --format " + format);
-    }
     if (fleet != null) {
       return watch(fleet);
     }
-    if (why && format != Format.text) {
-      throw new UsageException("--why prints text. Remove --format " + format);
+    if (why && !format.isText()) {
+      throw new UsageException("--why prints text. Remove --format json.");
     }
     if (replay != null) {
       return replay(replay);
     }
     if (realTime) {
-      throw new UsageException("--real-time is the speed of a replay. Add --replay FILE");
+      throw new UsageException("--real-time needs --replay FILE.");
     }
     return watch();
   }
@@ -156,12 +147,13 @@ public final class WatchCommand extends ProbeCommand {
       throws InterruptedException, IOException, ProbeException, UsageException {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!OF_REPLAYS.contains(given.longestName())) {
-        throw new UsageException(given.longestName() + " does not apply to a replay. Remove it");
+        throw new UsageException(given.longestName() + " does not apply to a replay. Remove it.");
       }
     }
     StopSignals.handle(stop::countDown, () -> {});
     WatchOutput.Mode mode = realTime ? WatchOutput.Mode.LIVE : WatchOutput.Mode.LOG;
-    try (WatchOutput output = new WatchOutput(format, mode, noColor, why, WatchRecord.nowhere())) {
+    try (WatchOutput output =
+        new WatchOutput(format.get(), mode, noColor, why, WatchRecord.nowhere())) {
       return ExitStatus.of(TraceReplay.run(trace, realTime, output, stop).status());
     }
   }
@@ -171,19 +163,18 @@ public final class WatchCommand extends ProbeCommand {
       if (!OF_FLEETS.contains(given.longestName())) {
         throw new UsageException(
             given.longestName()
-                + " is of one cluster, and --fleet watches many; their files define how to reach"
-                + " them");
+                + " applies to a single cluster. Set it in the fleet file instead.");
       }
     }
     boolean given = command.commandLine().getParseResult().hasMatchedOption("--interval");
     Duration round = given ? interval : ROUND;
     if (round.compareTo(SHORTEST_ROUND) < 0 || round.compareTo(LONGEST_ROUND) > 0) {
-      throw new UsageException("--interval: with --fleet it is between 5s and 1m");
+      throw new UsageException("--interval must be between 5s and 1m with --fleet.");
     }
     StopSignals.handle(stop::countDown, () -> {});
     try {
       FleetReport last =
-          new FleetWatch(clusters, round, format == Format.json, false, noColor).run(length, stop);
+          new FleetWatch(clusters, round, !format.isText(), false, noColor).run(length, stop);
       return ExitStatus.of(last.status());
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
@@ -192,10 +183,10 @@ public final class WatchCommand extends ProbeCommand {
 
   private int watch() throws Exception {
     if (interval.compareTo(Duration.ofMillis(100)) < 0) {
-      throw new UsageException("--interval: less than 100ms would burden the members; give more");
+      throw new UsageException("--interval must be at least 100ms, to limit the load on etcd.");
     }
     if (interval.compareTo(WatchOptions.LONGEST_INTERVAL) > 0) {
-      throw new UsageException("--interval: answers older than 8s are outdated; give 8s or less");
+      throw new UsageException("--interval must be at most 8s, because older results are stale.");
     }
     Settings settings = cluster.settings();
     StopSignals.handle(stop::countDown, () -> {});
@@ -208,7 +199,8 @@ public final class WatchCommand extends ProbeCommand {
                 LocalEndpoint.first(AccessOptions.uris(settings)),
                 interval,
                 true);
-        WatchOutput output = new WatchOutput(format, WatchOutput.Mode.LIVE, noColor, why, kept)) {
+        WatchOutput output =
+            new WatchOutput(format.get(), WatchOutput.Mode.LIVE, noColor, why, kept)) {
       if (trace != null) {
         live.watch().traceTo(trace::add);
       }

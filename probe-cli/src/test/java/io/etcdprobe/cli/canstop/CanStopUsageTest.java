@@ -39,15 +39,15 @@ class CanStopUsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--purpose=drain|--purpose: 'drain' is not known; give restart, reboot, defrag, remove or",
+        "--purpose=drain|--purpose: invalid value 'drain'. Use restart, reboot, defrag, remove or",
         "--purpose=upgrade=4|--purpose: '4' is no version",
-        "--hold=1s|--hold: give 30s to 1d",
-        "--hold=1m --release|--hold and --release exclude each other",
+        "--hold=1s|--hold must be between 30s and 1d.",
+        "--hold=1m --release|--hold and --release cannot be used together",
         "--holder= --hold=1m|--holder is empty",
         "--wait=5|'5' has no unit",
-        "--sidecar=a:1 --hold=1m|--hold has no effect with --sidecar; leave out one of them",
+        "--sidecar=a:1 --hold=1m|--hold has no effect with --sidecar. Remove one of them.",
         "--fleet=f --endpoints=a:1|--endpoints has no effect with --fleet",
-        "--fleet=f|--fleet lists all members; leave out m1",
+        "--fleet=f|--fleet checks all members. Remove 'm1'.",
         "--endpoints=ftp://a:1|is not like https://10.0.0.1:2379"
       })
   void shouldRefuseInOneLine(String options, String reason) {

@@ -17,6 +17,7 @@ class ValueTextTest {
     "250ms,PT0.25S",
     "8s,PT8S",
     "2h,PT2H",
+    "1m40s,PT100S",
     "1.5m,PT90S",
     "3us,PT0.000003S",
     "3µs,PT0.000003S",

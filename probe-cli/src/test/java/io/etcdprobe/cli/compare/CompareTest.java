@@ -141,7 +141,7 @@ class CompareTest {
   @Test
   void shouldWantTwoResults() throws Exception {
     assertThat(compare(disk.toString()).err())
-        .contains("disk.json is one result; give two or more");
+        .contains("only one result to compare. Pass two or more files.");
     assertThat(compare(disk.toString(), results + "/none").err()).contains("none does not exist");
   }
 

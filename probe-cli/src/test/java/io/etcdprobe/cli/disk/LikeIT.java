@@ -111,7 +111,13 @@ class LikeIT {
       long before = reads(puts.url);
       ProbeProcess probe =
           ProbeProcess.start(
-              scratch, List.of(), "disk", "--like", puts.url, "--like-for=4s", target.toString());
+              scratch,
+              List.of(),
+              "disk",
+              "--like",
+              puts.url,
+              "--like-duration=4s",
+              target.toString());
       awaitReader(puts.url, before);
       cluster.member(0).kill();
 
@@ -170,7 +176,7 @@ class LikeIT {
   private Result like(String endpoint, String... more) throws Exception {
     List<String> words =
         new ArrayList<>(
-            List.of("disk", "--format=json", "--warmup=0s", "--no-burst", "--like-for=2s"));
+            List.of("disk", "--format=json", "--warmup=0s", "--no-burst", "--like-duration=2s"));
     words.addAll(List.of("--like", endpoint));
     words.addAll(List.of(more));
     words.add(target.toString());

@@ -43,17 +43,18 @@ class ExplainUsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "explain|nothing to read; give logs, metrics or folders, or --prometheus",
+        "explain|nothing to read. Pass log files, a directory, or --prometheus URL.",
         "explain /no/such.log|/no/such.log does not exist",
-        "explain --from soon x|--from: 'soon' is no moment; write for example 2026-12-01T06:30",
-        "explain --from 2h --to 3h x|is not before the end; give an earlier time",
-        "explain --timezone Moon x|--timezone: 'Moon' is not known; write for example UTC",
-        "explain --prometheus http://127.0.0.1:1|give --from as well",
+        "explain --from soon x|--from: 'soon' is not a time. Use a value such as 2026-12-01T06:30",
+        "explain --from 2h --to 3h x|is not before the end. Use an earlier time.",
+        "explain --timezone Moon x|--timezone: unknown zone 'Moon'. Use a value such as UTC",
+        "explain --prometheus http://127.0.0.1:1|needs a start time. Add --from",
         "explain --prometheus ftp://x --from 1h|--prometheus",
         "explain --prometheus http://127.0.0.1:1 --from 90d|more than 31 days",
         "explain --prometheus http://127.0.0.1:1 --from 1h|127.0.0.1:1: nothing listens there",
-        "explain --prometheus http://u:x@127.0.0.1:1 --from 1h|give --user and --password-file",
-        "explain --prometheus http://127.0.0.1:1 --from 1h --header X|--header: 'X' is no header",
+        "explain --prometheus http://u:x@127.0.0.1:1 --from 1h|Use --user and --password-file",
+        "explain --prometheus http://127.0.0.1:1 --from 1h --header X|--header: 'X' is not a"
+            + " header",
         "explain --heartbeat-interval 1s --election-timeout 1s x|under five heartbeats"
       })
   void shouldRefuseInOneLineThatSaysHowToMendIt(String command, String reason) {
@@ -97,6 +98,6 @@ class ExplainUsageTest {
         .isEqualTo(3);
     assertThat(report).content().containsPattern("\"status\" ?: ?\"unknown\"");
     assertThat(run("explain", quiet.toString(), "--output", report.toString()).err)
-        .contains("exists and is not overwritten");
+        .contains("already exists");
   }
 }

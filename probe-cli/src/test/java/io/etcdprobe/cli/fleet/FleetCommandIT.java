@@ -64,7 +64,7 @@ class FleetCommandIT {
       assertThat(get(port, "/probe?module=plain&target=" + encoded(second.endpoints())))
           .contains("etcd_probe_cluster_size 3.0");
       assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"plain " + second.endpoints());
-      assertThat(get(port, "/probe?module=plain&target=10.0.0.1:2379")).contains("is not for");
+      assertThat(get(port, "/probe?module=plain&target=10.0.0.1:2379")).contains("does not allow");
 
       Result once = watch.await();
       assertThat(once.out())
@@ -96,10 +96,10 @@ class FleetCommandIT {
     Path folder = Files.createDirectory(scratch.resolve("clusters"));
     ProbeProcess sidecar =
         ProbeProcess.start(scratch, List.of(), "sidecar", "--listen=off", "--fleet=" + folder);
-    sidecar.until("it waits", () -> sidecar.said().contains(folder + " has no file"));
+    sidecar.until("it waits", () -> sidecar.said().contains(folder + " has no .yaml or .yml file"));
     Path file = Files.writeString(scratch.resolve("a.yaml"), "endpoints: http://127.0.0.1:1\n");
     Files.move(file, folder.resolve("a.yaml"));
-    sidecar.until("it watches", () -> sidecar.said().contains("; watching 1 cluster of"));
+    sidecar.until("it watches", () -> sidecar.said().contains("; watching 1 cluster from"));
     sidecar.signal("TERM");
 
     assertThat(sidecar.await().status()).isZero();

@@ -166,13 +166,14 @@ class FleetFilesTest {
         "- {name: a}                                | :2: a: needs endpoints",
         "- {endpoints: '10.0.0.1:2379'}             | :2: a cluster needs a name",
         "- {name: a, endpoints: 'ftp://h:1'}        | :2: endpoints: ",
-        "- {name: a, endpoints: 'h:1', pasword: x}  | :2: a.pasword: is not a key",
-        "- {name: a, endpoints: 'h:1', password: x} | :2: a.password: a secret must not be here",
-        "- {name: a, endpoints: 'h:1', listen: x}   | :2: a.listen: is not of a cluster",
-        "- {name: a, endpoints: 'h:1', cert: x}     | :2: cert: needs key as well",
-        "- {name: a, endpoints: 'h:1', labels: x}   | :2: labels: takes lines like",
-        "- h:2379                                   | :2: clusters: each element begins with",
-        "a                                          | :1: clusters: takes a list",
+        "- {name: a, endpoints: 'h:1', pasword: x}  | :2: a.pasword: unknown key",
+        "- {name: a, endpoints: 'h:1', password: x} | :2: a.password: secrets are not accepted"
+            + " here",
+        "- {name: a, endpoints: 'h:1', listen: x}   | :2: a.listen: cannot be set for one cluster",
+        "- {name: a, endpoints: 'h:1', cert: x}     | :2: cert: also needs key",
+        "- {name: a, endpoints: 'h:1', labels: x}   | :2: labels: expected nested keys",
+        "- h:2379                                   | :2: clusters: each item must start with",
+        "a                                          | :1: clusters: expected a list",
       })
   void shouldSayInOneLineWhatIsWrongWithACluster(String text, String fault) throws Exception {
     Path file = write("fleet.yaml", "clusters:\n  " + text + "\n");
@@ -195,7 +196,7 @@ class FleetFilesTest {
     assertThat(read(file).faults())
         .singleElement()
         .asString()
-        .isEqualTo(file + ":1: no-writes: is of one cluster; write it in each cluster");
+        .isEqualTo(file + ":1: no-writes: applies to a single cluster. Set it for each cluster.");
   }
 
   @Test
@@ -226,7 +227,7 @@ class FleetFilesTest {
         .singleElement()
         .extracting(cluster -> cluster.endpoints().getFirst().getHost())
         .isEqualTo("10.0.0.1");
-    assertThat(plan.faults()).singleElement().asString().contains("cluster x is in");
+    assertThat(plan.faults()).singleElement().asString().contains("cluster x is already in");
   }
 
   @Test
@@ -242,14 +243,13 @@ class FleetFilesTest {
 
     assertThat(read(write("fleet.yaml", list.toString())).exposure())
         .contains(
-            "2 files with secrets, like "
-                + folder.resolve("open.key")
-                + ", are readable by all users of this machine; chmod o-r");
+            "all users can read 2 files with secrets. Restrict access, for example: chmod o-r "
+                + folder.resolve("open.key"));
   }
 
   @Test
   void shouldSayThatAFolderListsNothing() {
-    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no file whose name ends in .yaml");
+    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no .yaml or .yml file");
     assertThatThrownBy(() -> read(folder.resolve("gone"))).hasMessageContaining("does not exist");
   }
 
@@ -297,7 +297,7 @@ class FleetFilesTest {
     ProbeModule module = read(file).modules().getFirst();
 
     assertThatThrownBy(() -> module.planFor("10.0.0.1:2379", "x"))
-        .hasMessageContaining("ask for http://");
+        .hasMessageContaining("Use an http:// target");
     assertThat(module.planFor("http://10.0.0.1:2379", "x").endpoints()).hasSize(1);
   }
 
@@ -313,7 +313,7 @@ class FleetFilesTest {
               - {name: bad, targets: ['a:1'], endpoints: 'https://a:1'}
             """);
 
-    assertThat(read(file).faults()).singleElement().asString().contains("remove endpoints");
+    assertThat(read(file).faults()).singleElement().asString().contains("Remove endpoints");
   }
 
   @Test
@@ -338,7 +338,6 @@ class FleetFilesTest {
     assertThat(module.planFor(members, "x").endpoints()).hasSize(14);
     assertThatThrownBy(() -> module.planFor(members + ",10.0.0.15:2379", "x"))
         .hasMessage(
-            "the target names 15 members, and at most 14 are taken;"
-                + " give each cluster as a target of its own");
+            "the target lists 15 members, but the limit is 14. Use one target for each cluster.");
   }
 }

@@ -29,11 +29,14 @@ class FleetUsageTest {
         .singleElement()
         .asString()
         .startsWith("etcd-probe: " + file + ":1: a: needs endpoints");
-    assertThat(option.errLines()).singleElement().asString().contains("--cacert is of one cluster");
+    assertThat(option.errLines())
+        .singleElement()
+        .asString()
+        .contains("--cacert applies to a single cluster");
     assertThat(key.errLines())
         .singleElement()
         .asString()
-        .contains("--endpoints: is of one cluster");
+        .contains("--endpoints: applies to a single cluster");
     assertThat(List.of(fault.status(), option.status(), key.status())).containsOnly(3);
   }
 }

@@ -25,8 +25,8 @@ class ProbeTargetsTest {
       assertThatThrownBy(() -> ask(targets, "127.0.0.3:1,127.0.0.4:1"))
           .isInstanceOf(TargetJudge.FullException.class)
           .hasMessage(
-              "1 targets with 2 members are watched, and at most 2000 targets with 3 members can"
-                  + " be; spread them over more probes");
+              "already watching 1 targets with 2 members, and the limit is 2000 targets with 3"
+                  + " members. Spread them over more probes.");
 
       ask(targets, "127.0.0.3:1");
       ask(targets, "127.0.0.1:1,127.0.0.2:1");

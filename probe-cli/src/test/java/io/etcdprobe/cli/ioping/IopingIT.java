@@ -82,7 +82,7 @@ class IopingIT {
       }
     }
     assertThat(values).isEqualTo(20);
-    assertThat(ours("-c 1 --hdr " + log).err()).contains("exists and is not overwritten");
+    assertThat(ours("-c 1 --hdr " + log).err()).contains("already exists");
   }
 
   @ParameterizedTest

@@ -37,32 +37,32 @@ class PreflightUsageTest {
       delimiter = '|',
       value = {
         "run --members a|--members: 'a' is one member; give two or more",
-        "run --members a,a|--members: 'a' is there twice",
-        "run --members a,b --members a=c,d|'a' is there twice",
-        "run --members a=10.0.0.1,b=10.0.0.1|'10.0.0.1' is there twice",
-        "run --members a=127.0.0.1,b=10.0.0.2|by '127.0.0.1' each member reaches only itself; give",
-        "run --members a=10.0.0.1/::1,b=10.0.0.2|by '::1' each member reaches only itself",
-        "run --members localhost,b|by 'localhost' each member reaches only itself",
+        "run --members a,a|--members: 'a' is listed twice",
+        "run --members a,b --members a=c,d|'a' is listed twice",
+        "run --members a=10.0.0.1,b=10.0.0.1|'10.0.0.1' is listed twice",
+        "run --members a=127.0.0.1,b=10.0.0.2|with '127.0.0.1' each node reaches only itself. Use",
+        "run --members a=10.0.0.1/::1,b=10.0.0.2|with '::1' each node reaches only itself",
+        "run --members localhost,b|with 'localhost' each node reaches only itself",
         "run --members a,http://b:2380|'http:' begins a URL; give names or addresses only",
         "run --members a,b:2380|'b:2380' has a port; give ports once for all members, with --ports",
-        "run --members a,b --ports 0|--ports: 0 is no port",
-        "run --members a,b --ports 65536|--ports: 65536 is no port",
-        "run --members a,b --ports ,|--ports: give at least one port",
-        "run --members a,b --ports x|Invalid value for option '--ports'",
-        "run --members a,b --duration 10ms|--duration: give 3s to 30m",
-        "run --members a,b --bulk 1h|--bulk: give at most 30s",
-        "run --members a,b --max-loss 1|'1' is no share; write for example 0.5%",
+        "run --members a,b --ports 0|--ports: 0 is not a port",
+        "run --members a,b --ports 65536|--ports: 65536 is not a port",
+        "run --members a,b --ports ,|--ports is empty. Pass at least one port",
+        "run --members a,b --ports x|--ports: invalid value 'x'. Use a whole number.",
+        "run --members a,b --duration 10ms|--duration must be between 3s and 30m.",
+        "run --members a,b --bulk 1h|--bulk must be at most 30s",
+        "run --members a,b --max-loss 1|'1' is not a percentage. Use a value such as 0.5%",
         "run --members a,b --max-loss 500%|'500%' is over 100%",
-        "run --members a,b --max-rtt-p99 50ms,10ms|is stricter than the soft one",
-        "run --members a,b --min-bandwidth 1MB,2MB|is stricter than the soft one",
+        "run --members a,b --max-rtt-p99 50ms,10ms|is stricter than the warning limit",
+        "run --members a,b --min-bandwidth 1MB,2MB|is stricter than the warning limit",
         "run --members a,b --ignore mut|--ignore: 'mut' is no check; there are names, ports, mtu",
         "run --members a,b --ignore mtu:a|--ignore: 'mtu:a' names no pair",
         "run --members a,b --ignore mtu:a>c|--ignore: 'c' is no member; there are a, b",
         "run --members a,b --election-timeout 100ms|under five heartbeats",
         "run --members a,b --disk /no/such|/no/such does not exist",
-        "listen --listen nowhere|'nowhere' is no address; write for example :2380",
-        "listen --listen :99999|there is no port over 65535",
-        "listen --listen no-such-host.invalid:1|'no-such-host.invalid' has no address",
+        "listen --listen nowhere|'nowhere' is not an address. Use a value such as :2380",
+        "listen --listen :99999|has an invalid port",
+        "listen --listen no-such-host.invalid:1|cannot resolve 'no-such-host.invalid'",
         "listen --duration soon|'soon' is not a duration"
       })
   void shouldSayInOneLineWhatIsWrong(String words, String line) {
@@ -78,7 +78,7 @@ class PreflightUsageTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
 
-    assertThat(Main.run(new String[] {"preflight", "run", "--help"}, print, print)).isZero();
+    assertThat(Main.run(new String[] {"preflight", "run", "--help-all"}, print, print)).isZero();
     assertThat(out.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
         .contains("'mtu:a>b'", "the probe from a to b", "'mtu:b>a'");
   }
@@ -97,7 +97,10 @@ class PreflightUsageTest {
         "run",
         "--members=a,b",
         "--token-file=" + shorter);
-    oneLine("Missing required option: '--token-file=FILE'", "preflight", "listen");
+    oneLine(
+        "missing --token-file. Example: etcd-probe preflight listen --token-file token",
+        "preflight",
+        "listen");
   }
 
   @Test

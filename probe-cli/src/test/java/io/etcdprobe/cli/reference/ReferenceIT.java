@@ -46,13 +46,13 @@ class ReferenceIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'', disk",
+    "'', check",
     "dis, disk",
     "disk --patt, --pattern",
     "disk --pattern e, etcd",
     "disk --pattern = d, dsync direct",
     "preflight r, run",
-    "preflight run --format n, nagios npd",
+    "preflight run --format n, nagios",
     "sidecar --fl, --fleet --fleet-interval",
     "ioping -D --per, --percentiles",
     "watch --fleet fl, fleet.yaml",

@@ -40,7 +40,7 @@ class ReportCommandIT {
     assertThat(named.status()).isZero();
     assertThat(page).content().contains("node1.json", "disk under", "--count=50", "</html>");
 
-    oneLine(page + " exists and is not overwritten", "-o", page.toString(), result.toString());
+    oneLine(page + " already exists", "-o", page.toString(), result.toString());
 
     Result printed =
         ProbeProcess.inside("report", "--format=markdown", "-o", "-", result.toString());

@@ -43,8 +43,8 @@ class ReportCommandTest {
   void shouldSayInOneLineWhatIsWrongWithTheArguments() {
     oneLine("/no/such does not exist", "/no/such");
     oneLine(scratch + " is a directory", scratch.toString());
-    oneLine("Missing required parameter: 'FILE'");
-    oneLine("Invalid value for option '--format'", "--format=pdf", "x.json");
+    oneLine("missing FILE. Example: etcd-probe report");
+    oneLine("--format: invalid value 'pdf'", "--format=pdf", "x.json");
   }
 
   private static void oneLine(String expected, String... arguments) {

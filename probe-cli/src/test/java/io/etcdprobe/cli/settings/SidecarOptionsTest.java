@@ -134,36 +134,36 @@ class SidecarOptionsTest {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "intervall: 1s|1: intervall: is not a key; did you mean 'interval'?",
-        "peer_interval: 1s|1: peer_interval: is not a key; did you mean 'peer-interval'?",
-        "probe: {sise: 1}|1: probe.sise: is not a key; did you mean 'probe.size'?",
-        "xyzzy: 1s|1: xyzzy: is not a key",
-        "probe: 1s|1: probe: takes keys below it",
-        "interval: 5|1: interval: '5' has no unit; write 5s or 5ms",
+        "intervall: 1s|1: intervall: unknown key. Did you mean 'interval'?",
+        "peer_interval: 1s|1: peer_interval: unknown key. Did you mean 'peer-interval'?",
+        "probe: {sise: 1}|1: probe.sise: unknown key. Did you mean 'probe.size'?",
+        "xyzzy: 1s|1: xyzzy: unknown key",
+        "probe: 1s|1: probe: expected nested keys",
+        "interval: 5|1: interval: '5' has no unit. Use 5s or 5ms",
         "interval: true|1: interval: 'true' is not a duration",
-        "interval: [1s]|1: interval: takes one value (TIME), not a structure",
-        "interval: {a: 1s}|1: interval: takes one value (TIME), not a structure",
-        "interval:|1: interval: has no value; give one (TIME) or remove the line",
+        "interval: [1s]|1: interval: expected a single value (TIME)",
+        "interval: {a: 1s}|1: interval: expected a single value (TIME)",
+        "interval:|1: interval: has no value. Set one (TIME), or remove the line",
         "interval: 1ms|1: interval: 1ms is not between 100ms and 8s",
         "peer-interval: 9s|1: peer-interval: 9s is not between 100ms and 8s",
         "probe: {interval: 6m}|1: probe.interval: 6m is not between 100ms and 5m",
         "timeout: 0s|1: timeout: 0s is not between 1ms and 1m",
         "probe: {size: 0}|1: probe.size: 0 is not between 1 and 65536 bytes",
         "probe: {size: x}|1: probe.size: 'x' is not a size",
-        "no-writes: 1|1: no-writes: '1' is neither true nor false",
+        "no-writes: 1|1: no-writes: invalid value '1'. Use true or false.",
         "election-timeout: 200ms|1: election-timeout: ",
         "heartbeat-interval: 1s|1: heartbeat-interval: ",
         "endpoints: []|1: endpoints: no endpoint is given",
-        "endpoints: [a:1, a:1]|1: endpoints: a:1 is given twice",
-        "endpoints: [[a]]|1: endpoints: takes a list of single values",
-        "endpoints: 'http://me:hunter2@a:1'|1: endpoints: a URL with a user in it is not accepted",
-        "cert: a.crt|1: cert: needs key as well",
-        "password-file: /p|1: password-file: needs user as well",
-        "{user: 'me:hunter2', password-file: /p}|1: user: holds a colon",
-        "password: hunter2|1: password: a secret must not be here",
+        "endpoints: [a:1, a:1]|1: endpoints: a:1 is listed twice",
+        "endpoints: [[a]]|1: endpoints: expected a list of plain values",
+        "endpoints: 'http://me:hunter2@a:1'|1: endpoints: a URL must not contain a user",
+        "cert: a.crt|1: cert: also needs key",
+        "password-file: /p|1: password-file: also needs user",
+        "{user: 'me:hunter2', password-file: /p}|1: user: must not contain a password",
+        "password: hunter2|1: password: secrets are not accepted here",
         "listen: 9579|1: listen: '9579' is not an address",
         "listen: 'h:99999'|1: listen: 'h:99999' is not an address",
-        "listen: '::1:9579'|1: listen: '::1:9579' is not an address; write for example"
+        "listen: '::1:9579'|1: listen: '::1:9579' is not an address. Use a value such as"
             + " 127.0.0.1:9579, [::1]:9579",
         "listen: '[fe80::1%eth0]:9579'|1: listen: '[fe80::1%eth0]:9579' has a zone",
         "endpoints: '[fe80::1%eth0]:2379'|1: endpoints: endpoint http://[fe80::1%eth0]:2379 is not"
@@ -174,8 +174,8 @@ class SidecarOptionsTest {
         "interval: !!int 1s|1: interval: anchors (&), references (*) and types (!) are not"
             + " accepted",
         "&a {interval: 1s}|1: anchors (&), references (*) and types (!) are not accepted",
-        "- interval|1: is not made of lines like 'interval: 1s'",
-        "just text|1: is not made of lines like 'interval: 1s'",
+        "- interval|1: expected keys and values",
+        "just text|1: expected keys and values",
         "'interval: \"hunter2|1: is not YAML: "
       })
   void shouldSayWhatIsWrongAndWhere(String yaml, String fault) throws Exception {
@@ -193,10 +193,10 @@ class SidecarOptionsTest {
 
     assertThat(faults(Settings.of(file, Map.of("ETCD_PROBE_TIMEOUT", "2"), Map.of())))
         .containsExactly(
-            file + ":6: interval: is in line 3 already; give it once",
-            file + ":7: user: needs password-file as well",
-            "ETCD_PROBE_TIMEOUT: '2' has no unit; write 2s or 2ms",
-            file + ":5: probe.size: 'no' is not a size; write for example 512, 4k or 64MiB");
+            file + ":6: interval: already set in line 3. Remove one.",
+            file + ":7: user: also needs password-file",
+            "ETCD_PROBE_TIMEOUT: '2' has no unit. Use 2s or 2ms.",
+            file + ":5: probe.size: 'no' is not a size. Use a value such as 512, 4k or 64MiB.");
   }
 
   @Test
@@ -245,8 +245,7 @@ class SidecarOptionsTest {
 
     assertThat(faults(Settings.of(null, environment, Map.of())))
         .containsExactly(
-            "ETCD_PROBE_INTERVALL: is not a variable of etcd-probe; did you mean"
-                + " 'ETCD_PROBE_INTERVAL'?",
+            "ETCD_PROBE_INTERVALL: unknown variable. Did you mean" + " 'ETCD_PROBE_INTERVAL'?",
             "ETCD_PROBE_PASSWORD: " + Secrets.ADVICE);
   }
 
@@ -273,7 +272,7 @@ class SidecarOptionsTest {
     assertThat(options.access().password()).isEqualTo("hunter2:3");
     assertThat(settings.effective())
         .contains("# ETCDCTL_ENDPOINTS\n", "# ETCDCTL_CACERT\n")
-        .containsPattern("user: \"me\" +# ETCDCTL_USER \\(its password: ETCDCTL_USER\\)\n")
+        .containsPattern("user: \"me\" +# ETCDCTL_USER \\(password from ETCDCTL_USER\\)\n")
         .doesNotContain("hunter2");
     assertThat(options.toString()).doesNotContain("hunter2");
   }
@@ -296,20 +295,20 @@ class SidecarOptionsTest {
         Map.of("ETCDCTL_USER", "they:hunter2", "ETCDCTL_PASSWORD", "hunter2");
 
     assertThat(faults(Settings.of(null, environment, Map.of(ClusterOptions.USER, "me"))))
-        .containsExactly("--user: needs password-file as well");
+        .containsExactly("--user: also needs password-file");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "USER=me|ETCDCTL_USER: needs ETCDCTL_PASSWORD or a password-file as well",
-        "USER=:hunter2|ETCDCTL_USER: names no user; write name or name:password",
-        "USER=me:hunter2 PASSWORD=hunter2|ETCDCTL_USER: holds a password, and ETCDCTL_PASSWORD"
-            + " does, too; set one of them",
-        "CERT=/a|ETCDCTL_CERT: needs ETCDCTL_KEY as well",
-        "KEY=/a|ETCDCTL_KEY: needs ETCDCTL_CERT as well",
-        "ENDPOINTS=,|ETCDCTL_ENDPOINTS: no endpoint is given; give for example 127.0.0.1:2379"
+        "USER=me|ETCDCTL_USER: also needs ETCDCTL_PASSWORD or password-file",
+        "USER=:hunter2|ETCDCTL_USER: the user name is empty. Use NAME or NAME:PASSWORD.",
+        "USER=me:hunter2 PASSWORD=hunter2|ETCDCTL_USER and ETCDCTL_PASSWORD both contain a"
+            + " password. Remove one.",
+        "CERT=/a|ETCDCTL_CERT: also needs ETCDCTL_KEY",
+        "KEY=/a|ETCDCTL_KEY: also needs ETCDCTL_CERT",
+        "ENDPOINTS=,|ETCDCTL_ENDPOINTS: no endpoint is given. Use a value such as 127.0.0.1:2379."
       })
   void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variables, String fault) {
     Map<String, String> environment = new HashMap<>();

@@ -47,16 +47,16 @@ class ReachabilityLogTest {
   void shouldSayOnceWhatAMemberLeavesUnansweredForLong() {
     look(1, true, Map.of());
     look(ReachabilityLog.OFTEN - 1, true, NO_PUT);
-    assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) answers");
+    assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) is reachable");
 
     look(2 * ReachabilityLog.OFTEN, true, NO_PUT);
     look(2, true, Map.of());
 
     assertThat(lines)
         .containsExactly(
-            "m1 (http://127.0.0.1:2379) answers",
-            "m1 (http://127.0.0.1:2379) does not answer put: permission denied",
-            "m1 (http://127.0.0.1:2379) answers put again");
+            "m1 (http://127.0.0.1:2379) is reachable",
+            "m1 (http://127.0.0.1:2379): put failed: permission denied",
+            "m1 (http://127.0.0.1:2379): put works again");
   }
 
   @Test
@@ -66,7 +66,7 @@ class ReachabilityLogTest {
       look(1, true, Map.of());
     }
 
-    assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) answers");
+    assertThat(lines).containsExactly("m1 (http://127.0.0.1:2379) is reachable");
   }
 
   @Test
@@ -77,8 +77,8 @@ class ReachabilityLogTest {
 
     assertThat(lines)
         .containsExactly(
-            "m1 (http://127.0.0.1:2379) answers",
-            "m1 (http://127.0.0.1:2379) does not answer: nobody listens",
-            "m1 (http://127.0.0.1:2379) answers again");
+            "m1 (http://127.0.0.1:2379) is reachable",
+            "m1 (http://127.0.0.1:2379) is unreachable: nobody listens",
+            "m1 (http://127.0.0.1:2379) is reachable again");
   }
 }

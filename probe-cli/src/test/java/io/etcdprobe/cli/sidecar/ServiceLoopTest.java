@@ -28,7 +28,7 @@ class ServiceLoopTest {
 
     assertThat(reloads).containsExactly(false, true, false);
     assertThat(lines).hasSize(2);
-    assertThat(lines.getFirst()).contains("defect in etcd-probe", "scripted");
-    assertThat(lines.getLast()).contains("ending");
+    assertThat(lines.getFirst()).contains("internal error", "scripted");
+    assertThat(lines.getLast()).contains("shutting down");
   }
 }

@@ -58,7 +58,7 @@ class SidecarIT {
 
     sidecar.signal("HUP");
 
-    sidecar.until("it reloads", () -> sidecar.said().contains("configuration read again"));
+    sidecar.until("it reloads", () -> sidecar.said().contains("reloaded the configuration"));
     sidecar.signal("TERM");
     assertThat(sidecar.await().status()).isZero();
   }
@@ -70,7 +70,7 @@ class SidecarIT {
     Path volume = scratch.resolve("volume");
     Path config = volume.resolve("probe.yaml");
     ProbeProcess sidecar = ProbeProcess.start(scratch, List.of(), "sidecar", "--config=" + config);
-    sidecar.until("it waits", () -> sidecar.said().contains(config + " does not exist; waiting"));
+    sidecar.until("it waits", () -> sidecar.said().contains("waiting for " + config));
     sidecar.signal("HUP");
     Files.createDirectory(volume);
     Path password = volume.resolve("late/password");
@@ -93,7 +93,7 @@ class SidecarIT {
     Files.writeString(late.resolve("web.yml"), "http_server_config: {http2: true}\n");
     Files.move(late, volume.resolve("late"));
     sidecar.until("it listens", () -> sidecar.said().contains(": listening on 127.0.0.1:"));
-    sidecar.until("it asks", () -> sidecar.said().contains("password can be used now"));
+    sidecar.until("it asks", () -> sidecar.said().contains("loaded the credentials"));
     sidecar.until("it tells", () -> Files.exists(events) && read(events).contains("member-down"));
     assertThat(count(sidecar.said(), web + ": does not exist")).isOne();
     sidecar.signal("TERM");
@@ -114,7 +114,7 @@ class SidecarIT {
     ProbeProcess sidecar =
         ProbeProcess.start(
             scratch, unlimited, arguments("--user=probe", "--password-file=" + password));
-    sidecar.until("it has read it", () -> sidecar.said().contains("does not answer"));
+    sidecar.until("it has read it", () -> sidecar.said().contains("is unreachable"));
     sidecar.signal("ABRT");
     sidecar.await();
 
@@ -156,7 +156,10 @@ class SidecarIT {
     sidecar.signal("HUP");
     sidecar.until(
         "it is taken",
-        () -> sidecar.said().contains("read again: probe-dir, probe.interval changed"));
+        () ->
+            sidecar
+                .said()
+                .contains("reloaded the configuration: probe-dir, probe.interval changed"));
     sidecar.until("the other is probed", () -> !entries(other).isEmpty());
     assertThat(entries(disk)).isEmpty();
     assertThat(events).exists();
@@ -165,7 +168,11 @@ class SidecarIT {
     sidecar.signal("HUP");
     sidecar.until(
         "it is refused",
-        () -> sidecar.said().contains("the old one is kept: " + file + ":5: interval: '1' has no"));
+        () ->
+            sidecar
+                .said()
+                .contains(
+                    "keeping the previous configuration: " + file + ":5: interval: '1' has no"));
     assertThat(entries(other)).isNotEmpty();
 
     sidecar.signal("TERM");
@@ -325,7 +332,7 @@ class SidecarIT {
       // Its name comes with another answer than its figures.
       sidecar.until(
           "it answers",
-          () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? answers.*"));
+          () -> sidecar.said().matches("(?s).*\\Q" + cluster.url(0) + "\\E\\)? is reachable.*"));
       String[] canStop = {"can-stop", "--sidecar=" + url(sidecar), "--format=json"};
       // Until the name is known, the answer has the member's ID.
       sidecar.until(
@@ -346,7 +353,7 @@ class SidecarIT {
       Result result = sidecar.await();
       assertThat(result.status()).isZero();
       // Its messages about a member keep quiet for a while after each; the end brings the last.
-      assertThat(result.err()).contains("answers again");
+      assertThat(result.err()).contains("is reachable again");
       assertThat(result.out().lines()).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
     }
   }

@@ -43,8 +43,8 @@ class SidecarUsageTest {
     assertThat(bad.status()).isEqualTo(3);
     assertThat(bad.errLines())
         .containsExactly(
-            "etcd-probe: " + file + ":2: intervall: is not a key; did you mean 'interval'?",
-            "etcd-probe: --timeout: '3' has no unit; write 3s or 3ms");
+            "etcd-probe: " + file + ":2: intervall: unknown key. Did you mean 'interval'?",
+            "etcd-probe: --timeout: '3' has no unit. Use 3s or 3ms.");
     assertThat(good.status()).isZero();
     assertThat(good.text()).contains("off: true # --probe-off", "interval: \"1s\" # default");
     assertThat(lost.status()).isEqualTo(3);
@@ -55,7 +55,7 @@ class SidecarUsageTest {
     assertThat(events).doesNotExist();
     assertThat(started.status()).isEqualTo(3);
     assertThat(started.errLines()).hasSize(1);
-    assertThat(started.err()).doesNotContain("hunter2").contains("a secret must not be here");
+    assertThat(started.err()).doesNotContain("hunter2").contains("Did you mean '--password-file'?");
   }
 
   @Test
@@ -72,7 +72,7 @@ class SidecarUsageTest {
         .containsExactly(
             "etcd-probe: "
                 + web
-                + ":1: tls_server_conf: is not a key; did you mean 'tls_server_config'?",
+                + ":1: tls_server_conf: unknown key. Did you mean 'tls_server_config'?",
             "etcd-probe: "
                 + web
                 + ":3: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y): make one with"
@@ -99,7 +99,7 @@ class SidecarUsageTest {
 
         assertThat(result.status()).as(options.toString()).isEqualTo(3);
         assertThat(result.errLines()).as(options.toString()).hasSize(1);
-        assertThat(result.err()).startsWith("etcd-probe: ").doesNotContain("defect");
+        assertThat(result.err()).startsWith("etcd-probe: ").doesNotContain("internal error");
       }
     } finally {
       taken.stop(0);

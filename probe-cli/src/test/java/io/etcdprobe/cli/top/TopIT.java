@@ -153,7 +153,7 @@ class TopIT {
         "--duration=3|'3' has no unit",
         "--endpoints=127.0.0.1:1|http://127.0.0.1:1 Watch: nothing listens there",
         "--endpoints=ftp://a:1|--endpoints: ",
-        "--format=xml|Invalid value for option '--format'"
+        "--format=xml|--format: invalid value 'xml'"
       })
   void shouldSayInOneLineWhyItCannotCount(String option, String reason) throws Exception {
     Result result = ProbeProcess.inside("top", option);

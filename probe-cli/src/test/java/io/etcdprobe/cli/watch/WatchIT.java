@@ -206,7 +206,7 @@ class WatchIT {
       value = {
         "ETCDCTL_ENDPOINTS=http://a:b|ETCDCTL_ENDPOINTS: endpoint http://a:b is not like",
         "ETCDCTL_CERT=/no/such|the certificate /no/such needs its key file",
-        "ETCDCTL_USER=me|ETCDCTL_USER: needs ETCDCTL_PASSWORD or --password-file as well",
+        "ETCDCTL_USER=me|ETCDCTL_USER: also needs ETCDCTL_PASSWORD or --password-file",
         "ETCDCTL_CACERT=/no/such|ETCDCTL_CACERT: ",
         "ETCDCTL_USER=:hunter2|ETCDCTL_USER: names no user"
       })

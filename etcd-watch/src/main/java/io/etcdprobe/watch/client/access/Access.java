@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param passwordFile file whose first line is the user's password, instead of {@code password}; or
  *     null
  * @param opener opens the CA, certificate and key files
+ * @param verifiesServer false to accept any server certificate
  */
 public record Access(
     @Nullable Path trustedCa,
@@ -47,7 +48,8 @@ public record Access(
     @Nullable String user,
     @Nullable String password,
     @Nullable Path passwordFile,
-    FileOpener opener) {
+    FileOpener opener,
+    boolean verifiesServer) {
 
   /** No certificate and no user, and the CAs that the JDK trusts. */
   public static final Access PLAIN = new Access(null, null, null, null, null, null);
@@ -64,6 +66,19 @@ public record Access(
     this(trustedCa, certificate, key, serverName, user, password, passwordFile, FileOpener.PLAIN);
   }
 
+  /** Creates an access that verifies the server's certificate. */
+  public Access(
+      @Nullable Path trustedCa,
+      @Nullable Path certificate,
+      @Nullable Path key,
+      @Nullable String serverName,
+      @Nullable String user,
+      @Nullable String password,
+      @Nullable Path passwordFile,
+      FileOpener opener) {
+    this(trustedCa, certificate, key, serverName, user, password, passwordFile, opener, true);
+  }
+
   /** With a password that does not change. */
   public Access(
       @Nullable Path trustedCa,
@@ -77,7 +92,13 @@ public record Access(
 
   /** The certificates alone, for a server that is not etcd: it must not get the password. */
   public Access certificates() {
-    return new Access(trustedCa, certificate, key, null, null, null, null, opener);
+    return new Access(trustedCa, certificate, key, null, null, null, null, opener, verifiesServer);
+  }
+
+  /** Returns a copy that accepts any server certificate. */
+  public Access unverified() {
+    return new Access(
+        trustedCa, certificate, key, serverName, user, password, passwordFile, opener, false);
   }
 
   void requirePairs() throws AccessException {

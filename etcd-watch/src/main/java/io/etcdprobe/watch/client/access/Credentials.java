@@ -234,7 +234,7 @@ public final class Credentials {
     AccessFiles before = files;
     AccessFiles now = before == null ? AccessFiles.read(access) : before.again();
     if (!now.equals(before)) {
-      identity = Identity.of(now, access.serverName());
+      identity = Identity.of(now, access);
       files = now;
     }
   }

@@ -38,6 +38,7 @@ public final class Identity {
   private static final String CERTIFICATE = "CERTIFICATE";
 
   private final @Nullable String serverName;
+  private final boolean verifiesServer;
   private final @Nullable KeyManager own;
   private final @Nullable Instant end;
   private final List<X509Certificate> authorities;
@@ -50,14 +51,16 @@ public final class Identity {
 
   private Identity() {
     this.serverName = null;
+    this.verifiesServer = true;
     this.own = null;
     this.end = null;
     this.authorities = List.of();
     this.ownPath = List.of();
   }
 
-  private Identity(AccessFiles files, @Nullable String serverName) throws AccessException {
-    this.serverName = serverName;
+  private Identity(AccessFiles files, Access access) throws AccessException {
+    this.serverName = access.serverName();
+    this.verifiesServer = access.verifiesServer();
     authorities =
         files.trustedCa() == null ? List.of() : certificates(new PemFile(files.trustedCa()));
     if (!authorities.isEmpty()) {
@@ -76,11 +79,11 @@ public final class Identity {
   }
 
   /**
-   * @param serverName that the members' certificates must hold, or null for the endpoint's
+   * @param access says how to verify the members' certificates
    * @throws AccessException if a file cannot be used; the message has the file and the reason
    */
-  static Identity of(AccessFiles files, @Nullable String serverName) throws AccessException {
-    return new Identity(files, serverName);
+  static Identity of(AccessFiles files, Access access) throws AccessException {
+    return new Identity(files, access);
   }
 
   /** When the client certificate expires; null without one. */
@@ -115,7 +118,7 @@ public final class Identity {
   }
 
   private SSLContext makeHttp() {
-    return context(new NamedTrustManager(trusted(), serverName));
+    return context(trustManager());
   }
 
   /** Returns a TLS context that presents the client certificate and uses this trust manager. */
@@ -132,7 +135,7 @@ public final class Identity {
   private SslContext makeGrpc() {
     SslContextBuilder builder =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
-            .trustManager(new NamedTrustManager(trusted(), serverName));
+            .trustManager(trustManager());
     if (own != null) {
       builder.keyManager(own);
     }
@@ -141,6 +144,12 @@ public final class Identity {
     } catch (SSLException impossible) {
       throw new IllegalStateException("this Java has no TLS with HTTP/2", impossible);
     }
+  }
+
+  private TrustManager trustManager() {
+    return verifiesServer
+        ? new NamedTrustManager(trusted(), serverName)
+        : new InsecureTrustManager();
   }
 
   private X509ExtendedTrustManager trusted() {

@@ -1,0 +1,46 @@
+package io.etcdprobe.cli.common;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares the parts of a command's help that picocli has no place for.
+ *
+ * <p>{@code --help} also shows the command's description up to its first empty line, and the first
+ * line of each option's description. {@code --help-all} and the man page show everything.
+ */
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface CommandHelp {
+
+  /** The headings under which {@code etcd-probe --help} lists the commands. */
+  enum Task {
+    DIAGNOSE("Diagnose a cluster"),
+    TEST("Test hardware for etcd"),
+    OPERATE("Operate"),
+    OTHER("Other");
+
+    private final String heading;
+
+    Task(String heading) {
+      this.heading = heading;
+    }
+
+    public String heading() {
+      return heading;
+    }
+  }
+
+  /** Returns the heading for this command. */
+  Task task() default Task.OTHER;
+
+  /** Returns shell commands that work as written. Each may end with " # " and a comment. */
+  String[] examples();
+
+  /** Returns the options that most people need, in the order in which the help shows them. */
+  String[] options() default {};
+}

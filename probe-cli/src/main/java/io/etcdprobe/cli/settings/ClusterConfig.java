@@ -1,0 +1,56 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.cli.common.FaultsException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The settings that a command other than the sidecar takes from the sidecar's configuration file:
+ * how to reach the cluster, and what may be read and written there.
+ */
+record ClusterConfig(Map<Setting<?>, String> values) {
+
+  static final String OPTION = "--config";
+
+  /** Returns the file that was given to a command, or an empty configuration. */
+  static ClusterConfig of(CommandSpec command) {
+    OptionSpec option = command.findOption(OPTION);
+    Object value = option == null ? null : option.getValue();
+    return value instanceof ClusterConfig config ? config : new ClusterConfig(Map.of());
+  }
+
+  Optional<String> value(Setting<?> setting) {
+    return Optional.ofNullable(values.get(setting));
+  }
+
+  /** Reads and validates the file. */
+  static final class Loader implements ITypeConverter<ClusterConfig> {
+
+    @Override
+    public ClusterConfig convert(String file) {
+      Settings settings = Settings.of(Path.of(file), Map.of(), Map.of());
+      if (settings.given(FleetOptions.FLEET)) {
+        throw new TypeConversionException(file + " configures a fleet. Use --fleet instead.");
+      }
+      try {
+        ClusterOptions.of(settings);
+      } catch (FaultsException invalid) {
+        throw new TypeConversionException(invalid.faults().getFirst());
+      }
+      Map<Setting<?>, String> values = new HashMap<>();
+      for (SettingValue value : settings.given()) {
+        Setting<?> setting = value.setting();
+        if (ClusterOptions.isOfCluster(setting) || setting.equals(ClusterOptions.NO_KEYS)) {
+          values.put(setting, value.text());
+        }
+      }
+      return new ClusterConfig(values);
+    }
+  }
+}

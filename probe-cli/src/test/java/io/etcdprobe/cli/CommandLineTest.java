@@ -1,0 +1,150 @@
+package io.etcdprobe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.ClusterOptions;
+import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.cli.usage.Invocation;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the spellings that the command line accepts, and the hints for those that it does not. */
+class CommandLineTest {
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "check -w json|check --format=json",
+        "check -wjson|check --format=json",
+        "check --write-out=table|check --format=text",
+        "top --write-out simple|top --format=text",
+        "check --json|check --format=json",
+        "check -o json|check --format=json",
+        "top -ojson|top --format=json",
+        "disk --output=json .|disk --format=json .",
+        "disk -o ./json|disk --output=./json",
+        "check --endpoint a:1 --cluster|check --endpoints=a:1",
+        "watch --cluster=false|watch --no-discover",
+        "can-stop --cluster m1|can-stop m1",
+        "check --command-timeout 5s|check --timeout=5s",
+        "check --dial-timeout=1m --command-timeout 5s|check --timeout=1m",
+        "--endpoints a:1 --cacert=c -w json check -v|check --endpoints=a:1 --cacert=c --format=json"
+            + " --verbose",
+        "--user watch --insecure-skip-tls-verify top|top --user=watch --insecure-skip-tls-verify",
+        "preflight --token-file t listen|preflight listen --token-file=t",
+        "explain - -- -w --help|explain - -- -w --help"
+      })
+  void resolvesAliases(String given, String canonical) throws UsageException {
+    Invocation invocation =
+        Invocation.of(Main.commands().getCommandSpec(), List.of(given.split(" ", -1)));
+
+    assertThat(String.join(" ", invocation.arguments())).isEqualTo(canonical);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      value = {
+        "wacth|unknown command 'wacth'. Did you mean 'watch'?",
+        "canstop m1|unknown command 'canstop'. Did you mean 'can-stop'?",
+        "status|unknown command 'status'. Did you mean 'check'?",
+        "--endpoints a:1 endpoint health|unknown command 'endpoint'. Did you mean 'check'?",
+        "preflight rnu|unknown command 'rnu'. Did you mean 'run'?",
+        "put a b|unknown command 'put'. See: etcd-probe --help",
+        "--endpoints a:1|missing command. Example: sudo etcd-probe check",
+        "disk --for 10s .|unknown option '--for'. Did you mean '--duration'?",
+        "can-stop --for defrag|unknown option '--for'. Did you mean '--purpose'?",
+        "disk -output=x|unknown option '-output'. Did you mean '--output'?",
+        "check --cacrt ca.crt|unknown option '--cacrt'. Did you mean '--cacert'?",
+        "check --why|unknown option '--why'. See: etcd-probe check --help",
+        "check -x|unknown option '-x'. See: etcd-probe check --help",
+        "watch --once|unknown option '--once'. For a single result, run: etcd-probe check",
+        "top --cluster|unknown option '--cluster'. List all members in --endpoints instead.",
+        "check -w jsno|--format: invalid value 'jsno'. Did you mean 'json'?",
+        "check -o yaml|--format: invalid value 'yaml'. Use text, json, nagios or npd.",
+        "report -o json a|--format: invalid value 'json'. Use html or markdown.",
+        "disk --pattern etdc|--pattern: invalid value 'etdc'. Did you mean 'etcd'?",
+        "can-stop m1 --purpose=defarg|--purpose: invalid value 'defarg'. Did you mean 'defrag'?",
+        "completion bsah|SHELL: invalid value 'bsah'. Did you mean 'bash'?",
+        "check 10.0.0.1:2379|unexpected argument '10.0.0.1:2379'. Did you mean '--endpoints"
+            + " 10.0.0.1:2379'?",
+        "check --cacert --cert a|--cacert needs a value: --cacert FILE",
+        "check --json -w text|--format is given twice. Remove one.",
+        "check --dial-timeout 5|--dial-timeout: '5' has no unit. Use 5s or 5ms.",
+        "--endpoints a:1 sidecar|sidecar must come first. Put the options after it: etcd-probe"
+            + " sidecar OPTIONS"
+      })
+  void suggestsACorrectionInOneLine(String given, String message) {
+    assertThat(ProbeProcess.inside(given.split(" ", -1)))
+        .isEqualTo(new Result(3, "", "etcd-probe: " + message + "\n"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--pasword hunter2 check",
+        "--pasword=hunter2 check",
+        "--password hunter2 wacth",
+        "check --pasword hunter2",
+        "check -phunter2",
+        "check --usr=me:hunter2",
+        "check --cacert --password=hunter2",
+        "check --user me:hunter2 --password hunter2",
+        "check --password hunter2 --password hunter2",
+        "compare --password hunter2 a b",
+        "explain --user me:hunter2 --prometheus a:1 --from 1h",
+        "sidecar --user me:hunter2"
+      })
+  void neverPrintsAPassword(String given) {
+    Result result = ProbeProcess.inside(given.split(" ", -1));
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.out() + result.err()).isNotBlank().doesNotContain("hunter2");
+  }
+
+  @Test
+  void readsBareTimingValuesAsMilliseconds() throws Exception {
+    Path file = Files.writeString(directory.resolve("probe.yaml"), "heartbeat-interval: 250\n");
+    Settings settings =
+        Settings.of(file, Map.of(), Map.of(ClusterOptions.ELECTION_TIMEOUT, "2500"));
+
+    assertThat(ClusterOptions.of(settings).timing().timing())
+        .isEqualTo(ElectionTiming.DEFAULT.with(Duration.ofMillis(250), Duration.ofMillis(2500)));
+  }
+
+  @Test
+  void takesOptionsFromASidecarsConfigurationUnlessTheyAreGiven() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("probe.yaml"), "endpoints: a:1\ncacert: /of/file\nprobe-dir: /x\n");
+
+    assertThat(ProbeProcess.inside("top", "--config=" + file).err()).contains("/of/file");
+    assertThat(ProbeProcess.inside("top", "--config=" + file, "--cacert=/of/option").err())
+        .contains("/of/option");
+  }
+
+  @Test
+  void reportsTheLineOfAnErrorInTheConfiguration() throws IOException {
+    Path file = Files.writeString(directory.resolve("probe.yaml"), "\ncacrt: ca.crt\n");
+
+    assertThat(ProbeProcess.inside("check", "--config=" + file).errLines())
+        .containsExactly(
+            "etcd-probe: --config: " + file + ":2: cacrt: unknown key. Did you mean 'cacert'?");
+  }
+}

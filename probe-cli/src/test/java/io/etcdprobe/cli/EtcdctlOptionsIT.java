@@ -1,0 +1,100 @@
+package io.etcdprobe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Waits;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses etcdctl's connection options with real members. */
+class EtcdctlOptionsIT {
+
+  @TempDir Path directory;
+
+  @Concurrent
+  @Test
+  void acceptsAnUntrustedCertificateOnlyOnRequest() throws Exception {
+    // Without --cacert, the local member's own certificate would be found and trusted.
+    Require.programs("openssl");
+    Path otherCa = directory.resolve("other.crt");
+    String request =
+        "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -keyout other.key -out"
+            + " other.crt";
+    assertThat(
+            new ProcessBuilder(request.split(" ", -1))
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor())
+        .isZero();
+    try (EtcdMember member = EtcdMember.launchTls(EtcdBuild.onPath(), directory, "--auto-tls")) {
+      String address = member.endpoint().getAuthority();
+
+      Result insecure =
+          Waits.await("the member responds")
+              .until(
+                  () ->
+                      ProbeProcess.inside(
+                          "--endpoint",
+                          address,
+                          "--cacert=" + otherCa,
+                          "--insecure-skip-tls-verify",
+                          "check",
+                          "--duration=2s",
+                          "-w",
+                          "json"),
+                  result -> result.status() < 3);
+      Result verified =
+          ProbeProcess.inside(
+              "top", "--duration=1s", "--cacert=" + otherCa, "--endpoints=" + member.url());
+
+      assertThat(insecure.out()).startsWith("{");
+      assertThat(insecure.err()).contains("warning: server certificates are not verified");
+      assertThat(verified.status()).isEqualTo(3);
+      assertThat(verified.err()).contains("certificate");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void logsInWithAPasswordFromTheCommandLine() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(directory, 1)) {
+      cluster.member(0).ctl("user", "add", "root:hunter2");
+      cluster.member(0).ctl("auth", "enable");
+
+      Result joined = top(cluster, "--user=root:hunter2");
+      Result separate = top(cluster, "--user=root", "--password=hunter2");
+      Result wrong = top(cluster, "--user=root:hunter2x");
+
+      assertThat(joined.status()).as(joined.err()).isZero();
+      assertThat(separate.status()).as(separate.err()).isZero();
+      assertThat(wrong.status()).isEqualTo(3);
+      for (Result result : List.of(joined, separate, wrong)) {
+        assertThat(result.out() + result.err())
+            .contains("warning: other users can see the password")
+            .doesNotContain("hunter2");
+      }
+    }
+  }
+
+  private static Result top(EtcdCluster cluster, String... login) {
+    return ProbeProcess.inside(
+        Stream.concat(
+                Stream.of(login),
+                Stream.of(
+                    "--command-timeout=30s",
+                    "--endpoints=" + cluster.url(0),
+                    "top",
+                    "--duration=1s"))
+            .toArray(String[]::new));
+  }
+}

@@ -1,0 +1,171 @@
+package io.etcdprobe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.usage.Help;
+import io.etcdprobe.cli.usage.Invocation;
+import io.etcdprobe.testing.Generated;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Checks the help and the option names of every command. */
+class HelpTest {
+
+  /** For each shared concept, the only name and value label that a command may use. */
+  private static final Map<String, String> LABELS =
+      Map.of(
+          "--duration", "TIME",
+          "--timeout", "TIME",
+          "--format", "FORMAT",
+          "--output", "FILE",
+          "--config", "FILE",
+          "--fleet", "FILE|DIR",
+          "--endpoints", "URL,...");
+
+  private static final Pattern OTHER_NAMES =
+      Pattern.compile(
+          "--(.*-for|for|time|runtime|once|json|out|file|clusters|endpoint|color|.*colour)");
+
+  private static final Map<String, String> STATUS_WORDS =
+      Map.of("0", "OK", "1", "WARNING", "2", "CRITICAL", "3", "UNKNOWN", "75", "temporary");
+
+  /** Returns all commands except ioping, which has the original's options and help. */
+  static Stream<String> commands() {
+    return SPECS.keySet().stream().sorted().filter(name -> !name.endsWith("ioping"));
+  }
+
+  private static Stream<CommandSpec> below(CommandSpec command) {
+    return Stream.concat(
+        Stream.of(command),
+        command.subcommands().values().stream().flatMap(each -> below(each.getCommandSpec())));
+  }
+
+  private static final Map<String, CommandSpec> SPECS =
+      below(Main.commands().getCommandSpec())
+          .collect(Collectors.toMap(CommandSpec::qualifiedName, command -> command));
+
+  private static CommandSpec spec(String name) {
+    return Objects.requireNonNull(SPECS.get(name));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void helpFitsOneScreenAndStartsWithExamples(String name) throws IOException {
+    String help = Help.brief(spec(name));
+
+    Generated.assertFile(
+        Path.of("src/test/resources/golden/help", name.replace(' ', '-') + ".txt"), help);
+    assertThat(help.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    assertThat(help.lines().limit(4)).contains("Examples:");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void fullHelpDescribesEveryOption(String name) {
+    CommandSpec command = spec(name);
+    String help = Help.full(command);
+
+    assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+    assertThat(help).doesNotContain("DEFAULT-VALUE", "%%", "%n");
+    for (OptionSpec option : command.options()) {
+      assertThat(option.description()).as(option.longestName()).isNotEmpty();
+      if (command.subcommands().isEmpty()) {
+        assertThat(help).containsPattern("(?m)^  (-., )?" + option.longestName() + "( |$)");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void examplesParse(String name) throws UsageException {
+    List<String> calls =
+        Pattern.compile("etcd-probe [^&|>)#\\n]+")
+            .matcher(String.join("\n", Help.examples(spec(name))))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+
+    assertThat(calls).anyMatch(call -> call.startsWith(name));
+    for (String call : calls) {
+      CommandLine parser = Main.commands();
+      List<String> words = Stream.of(call.strip().split(" +", -1)).skip(1).toList();
+      List<String> arguments = Invocation.of(parser.getCommandSpec(), words).arguments();
+      assertThatCode(() -> parser.parseArgs(arguments.toArray(String[]::new)))
+          .as(call)
+          .doesNotThrowAnyException();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void usesOneNameForEachConcept(String name) {
+    Map<String, OptionSpec> options = spec(name).optionsMap();
+
+    assertThat(options.keySet()).noneMatch(OTHER_NAMES.asMatchPredicate());
+    LABELS.forEach((option, label) -> {
+      if (options.containsKey(option)) {
+        assertThat(options.get(option).paramLabel()).as(option).isEqualTo(label);
+      }
+    });
+    assertThat(options.get("-o")).isSameAs(options.get("--output"));
+    assertThat(options.get("-v")).isSameAs(options.get("--verbose"));
+    if (options.containsKey("--endpoints")) {
+      assertThat(options).containsKeys("--config", "--cacert", "--cert", "--key", "--timeout");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void usesOneSetOfStatusWords(String name) {
+    spec(name)
+        .usageMessage()
+        .exitCodeList()
+        .forEach((status, meaning) -> assertThat(meaning).startsWith(STATUS_WORDS.get(status)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--help, etcd-probe",
+    "help, etcd-probe",
+    "help disk, etcd-probe disk",
+    "disk --size 1 -h, etcd-probe disk",
+    "preflight run --help, etcd-probe preflight run"
+  })
+  void printsTheHelpOnRequest(String words, String name) {
+    assertThat(ProbeProcess.inside(words.split(" ", -1)))
+        .isEqualTo(new Result(0, Help.brief(spec(name)), ""));
+  }
+
+  @Test
+  void printsTheHelpWithoutACommand() {
+    Result result = ProbeProcess.inside();
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.out()).contains("Examples:\n  sudo etcd-probe check ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"version", "--version", "-V", "-v"})
+  void printsTheVersion(String word) {
+    assertThat(ProbeProcess.inside(word).out())
+        .matches("etcd-probe \\d+\\.\\d+\\.\\d+ \\(revision [^)]+\\)\\R");
+  }
+}
