@@ -9,9 +9,9 @@
   <thead>
     <tr>
       <th scope="col">When</th>
-      <th scope="col" class="number">How long</th>
-      <th scope="col">Means</th>
-      <th scope="col">Whose</th>
+      <th scope="col" class="number">Duration</th>
+      <th scope="col">Effect</th>
+      <th scope="col">Cause</th>
     </tr>
   </thead>
   <tbody>

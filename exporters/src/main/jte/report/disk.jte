@@ -2,9 +2,9 @@
 @import io.etcdprobe.core.common.latency.Phase
 @import io.etcdprobe.export.html.StatusStyle
 @import io.etcdprobe.export.report.DiskChapter
-@import io.etcdprobe.export.report.Headline
 @import io.etcdprobe.export.report.Sentence
 @import io.etcdprobe.export.text.Quantity
+@import io.etcdprobe.export.text.disk.DiskAdvice
 @import io.etcdprobe.export.text.disk.DiskHeader
 @import io.etcdprobe.export.text.disk.ForecastText
 @import io.etcdprobe.export.text.disk.NoiseText
@@ -12,15 +12,17 @@
 @param DiskChapter chapter
 @param String id
 !{var report = chapter.report();}
+@template.report.footer("Impact", DiskAdvice.impact(report))
+@template.report.footer("Next", DiskAdvice.next(report))
 <p class="lead">${chapter.workload()}</p>
 
 <section aria-labelledby="${id}-why">
-  <h3 id="${id}-why">Why</h3>
+  <h3 id="${id}-why">Checks</h3>
   <div class="card reasons">
     @for(var reason : chapter.reasons())
       !{var look = StatusStyle.of(reason.status());}
       <div class="reason ${look.style()}">
-        <p><span class="badge">${look.sign()} ${Headline.word(reason.status())}</span> <bdi>${reason.text()}</bdi></p>
+        <p><span class="badge">${look.sign()} ${reason.status().name()}</span> <bdi>${reason.text()}</bdi></p>
         @if(reason.chart() != null)
           @template.common.plot(reason.chart(), id + "-strip" + reason.chartNumber())
         @endif
@@ -32,12 +34,12 @@
       </div>
     @endfor
   </div>
-  <p class="muted note">A dot is what was measured, the line through it its 95 % interval. The interval decides.</p>
+  <p class="muted note">The dot is the measured value, and the line is its 95% confidence interval.</p>
 </section>
 
 @if(!report.latency(Phase.WAL_FSYNC).isEmpty())
   <section aria-labelledby="${id}-slow">
-    <h3 id="${id}-slow">How slow the slow ones are</h3>
+    <h3 id="${id}-slow">Latency percentiles</h3>
     <div class="card">
       <div class="columns">
         @for(var percentiles : chapter.percentiles())
@@ -48,8 +50,8 @@
             <figcaption>
               Half took at most ${LatencyText.of(profile.quantileNanos(0.5))}, the longest (circle)
               ${LatencyText.of(profile.maxNanos())}.
-              ${Quantity.count(profile.count(), "sample carries", "samples carry")} the curve up to
-              ${percentiles.highest()}.
+              ${Quantity.count(profile.count(), "sample", "samples")}@if(profile.count() >= 30),
+              enough for percentiles up to ${percentiles.highest()}@endif.
             </figcaption>
           </figure>
         @endfor
@@ -62,13 +64,12 @@
     <h3 id="${id}-time">Over time</h3>
     <div class="card">
       @if(report.timeline().points().isEmpty())
-        <p class="quiet">This result has no time line: the version of etcd-probe that made it kept none.</p>
+        <p class="quiet">This result has no timeline.</p>
       @else
         <figure>
           @template.common.plot(chapter.timeline(), id + "-run")
           <figcaption>
             Time since the start of the measurement. For latencies, each grid line is ten times the one below it.
-            What happened at the same time stands one below the other.
           </figcaption>
         </figure>
       @endif
@@ -79,20 +80,11 @@
   </section>
 @endif
 
-!{String noiseAdvice = NoiseText.advice(report);}
-@if(noiseAdvice != null)
-  <p><bdi>${Sentence.of(noiseAdvice)}</bdi></p>
-@endif
-
-@if(report.forecast() != null)
+@if(ForecastText.isUseful(report))
   <section aria-labelledby="${id}-day">
-    <h3 id="${id}-day">What a day brings</h3>
+    <h3 id="${id}-day">Forecast</h3>
     <div class="card">
-      <p>${Sentence.of(ForecastText.of(report.forecast(), report.workload().timing()))}</p>
-      !{String advice = ForecastText.advice(report.forecast());}
-      @if(advice != null)
-        <p><strong>Give etcd </strong><bdi>${Sentence.of(advice)}</bdi></p>
-      @endif
+      <p>${Sentence.of(ForecastText.of(report))}</p>
     </div>
   </section>
 @endif
@@ -105,22 +97,22 @@
       <div><dt>File system</dt><dd>${DiskHeader.fileSystem(report.target())}</dd></div>
       <div><dt>Device</dt><dd>${DiskHeader.device(report.target())}</dd></div>
       @if(report.workload().like() != null)
-        <div><dt>Written as</dt><dd>${DiskHeader.like(report.workload().like())}</dd></div>
+        <div><dt>Load copied from</dt><dd>${DiskHeader.like(report.workload().like())}</dd></div>
       @endif
     </dl>
   </section>
   <section aria-labelledby="${id}-noise">
-    <h3 id="${id}-noise">Meanwhile on the machine</h3>
+    <h3 id="${id}-noise">Host activity</h3>
     <dl class="card facts">
       @for(var noise : NoiseText.of(report.host()).entrySet())
-        <div><dt>${Sentence.capital(noise.getKey())}</dt><dd>${noise.getValue()}</dd></div>
+        <div><dt>${noise.getKey()}</dt><dd>${noise.getValue()}</dd></div>
       @endfor
     </dl>
   </section>
 </div>
 
 <section aria-labelledby="${id}-again">
-  <h3 id="${id}-again">Measure it again</h3>
+  <h3 id="${id}-again">Measure again</h3>
   <div class="card">
     @template.report.command(chapter.command())
     <p class="muted">

@@ -1,17 +1,19 @@
 @import io.etcdprobe.core.common.latency.LatencyText
 @import io.etcdprobe.export.html.StatusStyle
-@import io.etcdprobe.export.report.Headline
 @import io.etcdprobe.export.report.PreflightChapter
 @import io.etcdprobe.export.report.Sentence
 
+@import io.etcdprobe.export.text.preflight.PreflightSummary
 @param PreflightChapter chapter
 @param String id
 !{var result = chapter.result();}
+@template.report.footer("Impact", PreflightSummary.impact(result))
+@template.report.footer("Next", PreflightSummary.next(result))
 @if(!result.pairs().isEmpty())
-  <p class="lead">Each member sent datagrams, small messages and large requests to each other one, as etcd's members do.</p>
+  <p class="lead">Each member sent UDP packets, small TCP messages and large requests to every other member.</p>
 
   <section aria-labelledby="${id}-paths">
-    <h3 id="${id}-paths">Paths between the members</h3>
+    <h3 id="${id}-paths">Links between the members</h3>
     <div class="card wide">
       !{var columns = chapter.columns();}
       <table class="members">
@@ -35,8 +37,8 @@
                   !{var look = StatusStyle.of(path.status());}
                   <td class="number" data-title="to ${to}">
                     <span>
-                      <span class="badge ${look.style()}">${look.sign()} ${Headline.word(path.status())}</span>
-                      <span class="under">${path.p99Nanos() == null ? "no answer" : LatencyText.of(path.p99Nanos())}</span>
+                      <span class="badge ${look.style()}">${look.sign()} ${path.status().name()}</span>
+                      <span class="under">${path.p99Nanos() == null ? "no response" : LatencyText.of(path.p99Nanos())}</span>
                     </span>
                   </td>
                 @endif
@@ -46,12 +48,12 @@
         </tbody>
       </table>
     </div>
-    <p class="muted note">The time is the 99th percentile of the round trip.</p>
+    <p class="muted note">The time is the p99 of the round trip.</p>
   </section>
 
   @if(!chapter.problems().isEmpty())
     <section aria-labelledby="${id}-wrong">
-      <h3 id="${id}-wrong">What is wrong and what to do</h3>
+      <h3 id="${id}-wrong">Problems</h3>
       @for(var path : chapter.problems())
         <div class="card finding ${StatusStyle.of(path.status()).style()}">
           <h4><bdi>${path.ends().from()}</bdi> to <bdi>${path.target()}</bdi></h4>
@@ -59,10 +61,10 @@
             !{var look = StatusStyle.of(check.status());}
             <p>
               <span class="badge ${look.style()}">${look.sign()} ${check.name().key()}</span>
-              <bdi>${check.reason()}</bdi>@if(check.waived()); this does not count here@endif.
+              <bdi>${check.reason()}</bdi>@if(check.waived()) (ignored)@endif.
             </p>
             @if(check.advice() != null && !check.waived())
-              <p class="advice"><strong>What to do: </strong><bdi>${check.advice()}</bdi>.</p>
+              @template.report.footer("Next", check.advice())
             @endif
           @endfor
         </div>
@@ -71,7 +73,7 @@
   @endif
 
   <section aria-labelledby="${id}-timing">
-    <h3 id="${id}-timing">Times for etcd</h3>
+    <h3 id="${id}-timing">Timing flags for etcd</h3>
     <div class="card">
       @if(result.advice().timing() != null)
         @template.report.command(PreflightChapter.flags(result.advice().timing()))
@@ -82,7 +84,7 @@
 @endif
 
 <section aria-labelledby="${id}-again">
-  <h3 id="${id}-again">Measure it again</h3>
+  <h3 id="${id}-again">Measure again</h3>
   <div class="card">
     @template.report.command(chapter.command())
     <p class="muted">

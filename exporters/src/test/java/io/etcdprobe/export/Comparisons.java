@@ -4,6 +4,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.disk.compare.DiskComparison;
 import io.etcdprobe.core.disk.compare.IncomparableException;
+import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;
 
 /** Comparisons of the disks in {@link Reports}. */
@@ -37,5 +38,13 @@ public final class Comparisons {
     } catch (IncomparableException refused) {
       throw new AssertionError(refused);
     }
+  }
+
+  /** Two runs of the same disk that are too short to compare. */
+  public static Comparison tooShort() {
+    DiskReport first = Reports.hopeless();
+    DiskReport second =
+        RecordBuilder.from(first).with("start", first.start().plusSeconds(60)).build();
+    return of(List.of("before.json", "after.json"), first, second);
   }
 }

@@ -53,7 +53,62 @@ public final class Reports {
             new Stall(START.plusSeconds(3), 120 * MILLI, Phase.WAL_FSYNC, StallOrigin.HOST),
             new Stall(START.plusSeconds(30), 2000 * MILLI, Phase.WAL_FSYNC, StallOrigin.DISK)),
         List.of(
-            new TargetWarning("nobarrier", "mounted with nobarrier: remount with barriers", true)));
+            new TargetWarning(
+                "nobarrier",
+                "the file system is mounted with nobarrier. Remount it without that option.",
+                true)));
+  }
+
+  /** A fast disk with one stall that is long enough to trigger an election. */
+  public static DiskReport stallsOnce() {
+    return report(
+        nvme("Samsung SSD 990"),
+        profile(8700, MILLI / 2, 1, 2000 * MILLI),
+        List.of(new Stall(START.plusSeconds(30), 2000 * MILLI, Phase.WAL_FSYNC, StallOrigin.DISK)),
+        List.of());
+  }
+
+  /** A disk that takes 1.5s for every fsync, so the run ends after two of them. */
+  public static DiskReport hopeless() {
+    return report(
+        nvme("Samsung SSD 990"),
+        profile(2, 1500 * MILLI, 0, 0),
+        profile(1, 3000 * MILLI, 0, 0),
+        3000 * MILLI,
+        healthy().host(),
+        List.of(
+            new Stall(START, 1500 * MILLI, Phase.WAL_FSYNC, StallOrigin.DISK),
+            new Stall(START.plusMillis(1500), 1500 * MILLI, Phase.WAL_FSYNC, StallOrigin.DISK)),
+        List.of());
+  }
+
+  /** A fast disk whose writes waited for a CPU. */
+  public static DiskReport slowedByCpus() {
+    TargetWarning busy =
+        new TargetWarning(
+            TargetWarning.CPU_CONTENTION,
+            "the writes took 13.2s in total, and the writing thread waited 9s for a CPU. Find what"
+                + " keeps the CPUs busy: `top`",
+            false);
+    DiskReport run =
+        report(
+            nvme("Samsung SSD 990"),
+            profile(8700, MILLI / 2, 300, 30 * MILLI),
+            List.of(),
+            List.of(busy));
+    return RecordBuilder.from(run).with("verdict", DiskJudge.withBusyCpus(run.verdict())).build();
+  }
+
+  /** A fast disk that was measured for five seconds. */
+  public static DiskReport tooShort() {
+    return report(
+        nvme("Samsung SSD 990"),
+        profile(750, MILLI / 2, 0, 0),
+        profile(45, 2 * MILLI, 0, 0),
+        5000 * MILLI,
+        healthy().host(),
+        List.of(),
+        List.of());
   }
 
   /** Nothing measured, nothing known. */
@@ -144,7 +199,7 @@ public final class Reports {
       HostNoise noise,
       List<Stall> stalls,
       List<TargetWarning> warnings) {
-    SequentialIops writes = fsync.isEmpty() ? null : backToBack(fsync.meanNanos());
+    SequentialIops writes = fsync.count() < 3 ? null : backToBack(fsync.meanNanos());
     ElectionTiming timing = ElectionTiming.DEFAULT;
     DiskEvidence evidence =
         new DiskEvidence(
@@ -156,7 +211,7 @@ public final class Reports {
             stalls,
             history(stalls, measured, fsync.count()),
             measured,
-            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::text).toList(),
+            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::problem).toList(),
             null,
             Map.of());
     WorkloadFacts workload =

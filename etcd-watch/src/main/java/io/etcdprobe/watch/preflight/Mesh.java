@@ -167,7 +167,7 @@ public final class Mesh {
       call(member).close();
       return null;
     } catch (NoListenerException absent) {
-      return "no etcd-probe preflight listen with this token answers on "
+      return "no etcd-probe preflight listen with this token responds on "
           + member.name()
           + ": "
           + absent.getMessage();
@@ -205,7 +205,7 @@ public final class Mesh {
             return recorded.paths();
           }
           case Message.Refused refused -> throw new PreflightException(refused.reason());
-          default -> throw new PreflightException("it sent another message than its results");
+          default -> throw new PreflightException("it sent an unexpected message");
         }
       }
       throw new PreflightException("it was stopped");
@@ -227,7 +227,7 @@ public final class Mesh {
               + theirs
               + ", this is version "
               + options.version()
-              + "; use the same on all members");
+              + ". Use the same version on all members");
     }
   }
 

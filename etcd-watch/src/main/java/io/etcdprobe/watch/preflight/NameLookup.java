@@ -46,7 +46,7 @@ record NameLookup(@Nullable InetAddress address, Lookup lookup) {
               host,
               clock.nanoTime() - start,
               -1,
-              "the name service did not answer for " + host + " within " + TIMEOUT_SECONDS + "s"));
+              "DNS timed out for " + host + " after " + TIMEOUT_SECONDS + "s"));
     }
     long forward = literal ? -1 : clock.nanoTime() - start;
     if (!backwards) {

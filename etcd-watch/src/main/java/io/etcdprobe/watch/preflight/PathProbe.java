@@ -279,7 +279,7 @@ final class PathProbe implements AutoCloseable {
     try {
       step.take(conversation, to);
     } catch (IOException | PreflightException failed) {
-      failure = "the probe of " + host + " broke off: " + ConnectionFailureText.of(failed);
+      failure = "the probe of " + host + " was aborted: " + ConnectionFailureText.of(failed);
     }
   }
 

@@ -97,16 +97,16 @@ public final class PreflightListener implements AutoCloseable {
         listener.close();
         throw new PreflightException(
             text(address)
-                + " cannot be taken: "
+                + " is not available: "
                 + refused.getMessage()
                 + (inUse(refused)
-                    ? "; is etcd (or another listener) running here already?"
-                    : "; is it an address of this host?"),
+                    ? ". Is etcd or another listener already running here?"
+                    : ". Is it an address of this host?"),
             refused);
       } catch (IOException failed) {
         listener.close();
         throw new PreflightException(
-            text(address) + " cannot be taken: " + failed.getMessage(), failed);
+            text(address) + " is not available: " + failed.getMessage(), failed);
       }
     }
     return listener;
@@ -127,7 +127,7 @@ public final class PreflightListener implements AutoCloseable {
           throw refused;
         }
         // For example an IPv6 address that the kernel is still checking for duplicates.
-        log.accept(own.getHostAddress() + " takes no datagrams: " + refused.getMessage());
+        log.accept(own.getHostAddress() + " cannot receive UDP: " + refused.getMessage());
       }
     }
     Thread.ofPlatform().daemon().name("preflight-tcp-" + port).start(() -> accept(server));
@@ -226,7 +226,7 @@ public final class PreflightListener implements AutoCloseable {
 
   private void serve(AuthenticatedConnection conversation) throws IOException, PreflightException {
     if (!conversations.tryAcquire()) {
-      conversation.send(new Message.Refused("has too many callers"));
+      conversation.send(new Message.Refused("has too many connections"));
       return;
     }
     try (SessionHandler handler = new SessionHandler(conversation, sessions, clock, present)) {
@@ -252,7 +252,7 @@ public final class PreflightListener implements AutoCloseable {
         left = Math.max(left, PAUSE_NANOS);
       }
     }
-    log.accept(ended ? "stopped" : "the time is over");
+    log.accept(ended ? "stopped" : "stopped at the end of --duration");
   }
 
   /** Rejected connections: without the token, cut, too slow, or replayed. */

@@ -40,7 +40,7 @@ public record PreflightMember(String name, List<String> hosts) {
     }
     if (members.size() < 2) {
       throw new PreflightException(
-          "'" + text + "' is one member; give two or more, with commas between them");
+          "'" + text + "' is only one member. List two or more, separated by commas.");
     }
     return List.copyOf(members);
   }
@@ -55,7 +55,7 @@ public record PreflightMember(String name, List<String> hosts) {
     String prefix = equals < 0 ? "" : text.substring(0, equals) + "-";
     String name = host.substring(ALL_OF.length());
     if (name.isEmpty() || prefix.equals("-") || name.contains("/") || name.contains(":")) {
-      throw new PreflightException("'" + text + "' is no name; write for example dns+etcd-peers");
+      throw new PreflightException("'" + text + "' is not a name. Example: dns+etcd-peers");
     }
     try {
       return names.addresses(name).stream()
@@ -78,7 +78,7 @@ public record PreflightMember(String name, List<String> hosts) {
     String name = equals < 0 ? hosts.getFirst() : text.substring(0, equals);
     if (name.isEmpty() || hosts.contains("") || hosts.size() > MOST_HOSTS) {
       throw new PreflightException(
-          "'" + text + "' is no member; write for example 10.0.0.1 or a=10.0.0.1/10.244.0.5");
+          "'" + text + "' is not a valid member. Examples: 10.0.0.1 or a=10.0.0.1/10.244.0.5");
     }
     return new PreflightMember(name, List.copyOf(hosts));
   }
@@ -88,11 +88,12 @@ public record PreflightMember(String name, List<String> hosts) {
       return host.substring(1, host.length() - 1);
     }
     if (host.endsWith(":") && !host.endsWith("::")) {
-      throw new PreflightException("'" + host + "' begins a URL; give names or addresses only");
+      throw new PreflightException(
+          "'" + host + "' looks like a URL. Use a host name or an address.");
     }
     if (host.indexOf(':') >= 0 && host.indexOf(':') == host.lastIndexOf(':')) {
       throw new PreflightException(
-          "'" + host + "' has a port; give ports once for all members, with --ports");
+          "'" + host + "' has a port. Set the ports of all members with --ports.");
     }
     return host;
   }

@@ -54,7 +54,7 @@ final class Prober {
         String host = path.host();
         progress.doing("reaching " + host);
         path.reach();
-        progress.doing("finding the path's MTU to " + host);
+        progress.doing("finding the path MTU to " + host);
         path.widths();
       }
       HostLoad near = stream(paths, plan, progress);
@@ -129,7 +129,7 @@ final class Prober {
   /** Waits for answers that are under way. */
   private void tail(List<PathProbe> paths, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
-    progress.doing("waiting for late answers");
+    progress.doing("waiting for late responses");
     long start = clock.nanoTime();
     long waited = 0;
     while (waited < SHORTEST_TAIL_NANOS

@@ -86,7 +86,7 @@ final class Sessions {
     try {
       // A probe ends soon after its caller disconnected.
       if (!probing.tryAcquire(HAND_OVER_SECONDS, TimeUnit.SECONDS)) {
-        return new Message.Refused("is busy with another run; try again when that has ended");
+        return new Message.Refused("is busy with another run. Try again when it has finished");
       }
     } catch (InterruptedException ended) {
       return new Message.Refused("is ending");
@@ -95,7 +95,7 @@ final class Sessions {
       log.accept(caller(conversation) + " asks to probe " + String.join(" and ", what.hosts()));
       return new Message.Records(new Prober(token, clock, time).probe(what, progress));
     } catch (IOException | InterruptedException ended) {
-      return new Message.Refused("the probe was broken off");
+      return new Message.Refused("the probe was aborted");
     } finally {
       probing.release();
     }

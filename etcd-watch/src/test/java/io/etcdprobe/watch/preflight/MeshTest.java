@@ -52,7 +52,7 @@ class MeshTest {
     PathRecord path = records.getFirst();
     assertThat(path.failure()).isEmpty();
     assertThat(path.heartbeats().due().size()).isPositive();
-    assertThat(path.notesLost()).startsWith("the probe of 127.0.0.2 broke off: ");
+    assertThat(path.notesLost()).startsWith("the probe of 127.0.0.2 was aborted: ");
   }
 
   @Test
@@ -60,7 +60,7 @@ class MeshTest {
     run(2, " s of 2s", "a=127.0.0.1,b=127.0.0.2");
 
     assertThat(records.getLast().failure())
-        .startsWith("no etcd-probe preflight listen with this token answers on b: ");
+        .startsWith("no etcd-probe preflight listen with this token responds on b: ");
   }
 
   @Test

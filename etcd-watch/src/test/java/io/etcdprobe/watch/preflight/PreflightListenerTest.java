@@ -117,7 +117,7 @@ class PreflightListenerTest {
         .allSatisfy(path ->
             assertThat(path.failure())
                 .endsWith(
-                    "its listener is version 1.0, this is version 2.0; use the same on all"
+                    "its listener is version 1.0, this is version 2.0. Use the same version on all"
                         + " members"));
   }
 
@@ -204,7 +204,7 @@ class PreflightListenerTest {
       assertThat(end.join(Duration.ofMillis(300))).as("ended").isFalse();
     }
     assertThat(end.join(Duration.ofSeconds(30))).as("ended").isTrue();
-    assertThat(said).containsExactly("the time is over");
+    assertThat(said).containsExactly("stopped at the end of --duration");
   }
 
   private void awaitAMoment() {
@@ -412,14 +412,14 @@ class PreflightListenerTest {
   @Test
   void shouldSayThatAPortIsTaken() {
     assertThatThrownBy(() -> open(address))
-        .hasMessageContaining("127.0.0.1:" + address.getPort() + " cannot be taken")
-        .hasMessageContaining("is etcd (or another listener) running here already?");
+        .hasMessageContaining("127.0.0.1:" + address.getPort() + " is not available")
+        .hasMessageContaining("Is etcd or another listener already running here?");
   }
 
   @Test
   void shouldEndByItself() throws Exception {
     listener.await(Duration.ofMillis(50));
 
-    assertThat(said).containsExactly("the time is over");
+    assertThat(said).containsExactly("stopped at the end of --duration");
   }
 }

@@ -51,17 +51,17 @@ class PreflightMemberTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "a|is one member",
+        "a|is only one member",
         "a,a|is listed twice",
-        "a,|is no member",
-        "a,=b|is no member",
-        "a,b=|is no member",
-        "a,b=c//d|is no member",
+        "a,|is not a valid member",
+        "a,=b|is not a valid member",
+        "a,b=|is not a valid member",
+        "a,b=c//d|is not a valid member",
         "a,10.0.0.1:2380|has a port",
-        "a,b=1/2/3/4/5|is no member",
-        "a,dns+|is no name",
-        "a,=dns+etcd-peers|is no name",
-        "a,b=dns+etcd-peers/10.0.0.1|is no name",
+        "a,b=1/2/3/4/5|is not a valid member",
+        "a,dns+|is not a name",
+        "a,=dns+etcd-peers|is not a name",
+        "a,b=dns+etcd-peers/10.0.0.1|is not a name",
         "a,dns+nobody|'nobody' has no address",
         "dns+etcd-peers,10.0.0.1|is listed twice"
       })

@@ -180,7 +180,7 @@ class PathsIT {
     for (JsonNode pair : report.at("/pairs")) {
       for (JsonNode check : pair.at("/checks")) {
         String name = check.at("/name").asText();
-        boolean blamed = List.of("warn", "fail").contains(check.at("/status").asText());
+        boolean blamed = List.of("warning", "critical").contains(check.at("/status").asText());
         if (blamed
             && !named.contains(check)
             && !play.touched.contains(name)

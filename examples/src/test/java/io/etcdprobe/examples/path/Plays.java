@@ -37,93 +37,95 @@ final class Plays {
         Play.of("large packets to b vanish by IPv6")
             .members("a=fd99:1::2,b=fd99:2::2")
             .rule("ip6 daddr fd99:2::2 " + BIG)
-            .expect("a", "b", "mtu", "fail", "a to b: packets over 1400 bytes vanish")
-            .expect("b", "a", "mtu", "fail", "a to b: packets over 1400 bytes vanish")
+            .expect("a", "b", "mtu", "critical", "a to b: packets over 1400 bytes are dropped")
+            .expect("b", "a", "mtu", "critical", "a to b: packets over 1400 bytes are dropped")
             .touching("stream", "bandwidth"),
         Play.of("a narrower link to b, and the router says so")
             .router("ip link set tob mtu 1400")
             .host("b", "ip link set eth0 mtu 1400")
-            .expect("a", "b", "mtu", "warn", "a to b: the interface has 1500, the path 1400")
-            .expect("b", "a", "mtu", "warn", "a to b: the interface has 1500, the path 1400"),
+            .expect(
+                "a", "b", "mtu", "warning", "a to b: the interface MTU is 1500, the path MTU 1400")
+            .expect(
+                "b", "a", "mtu", "warning", "a to b: the interface MTU is 1500, the path MTU 1400"),
         Play.of("random loss to b")
             .rule(TO_B + SOME)
-            .expect("a", "b", "loss", "fail", "a to b: [1-9]\\d* of .*b to a: 0 of")
-            .expect("b", "a", "loss", "fail", "b to a: 0 of .*a to b: [1-9]\\d* of")
+            .expect("a", "b", "loss", "critical", "a to b: [1-9]\\d* of .*b to a: 0 of")
+            .expect("b", "a", "loss", "critical", "b to a: 0 of .*a to b: [1-9]\\d* of")
             .touching("stream", "bandwidth", "burst"),
         Play.of("random loss to a")
             .rule(TO_A + SOME)
-            .expect("a", "b", "loss", "fail", "a to b: 0 of .*b to a: [1-9]\\d* of")
-            .expect("b", "a", "loss", "fail", "b to a: [1-9]\\d* of .*a to b: 0 of")
+            .expect("a", "b", "loss", "critical", "a to b: 0 of .*b to a: [1-9]\\d* of")
+            .expect("b", "a", "loss", "critical", "b to a: [1-9]\\d* of .*a to b: 0 of")
             .touching("stream", "bandwidth", "burst"),
         Play.of("random loss both ways")
             .rule(SOME)
-            .expect("a", "b", "loss", "fail", "a to b: [1-9]\\d* of .*b to a: [1-9]\\d* of")
-            .expect("b", "a", "loss", "fail", "b to a: [1-9]\\d* of .*a to b: [1-9]\\d* of")
+            .expect("a", "b", "loss", "critical", "a to b: [1-9]\\d* of .*b to a: [1-9]\\d* of")
+            .expect("b", "a", "loss", "critical", "b to a: [1-9]\\d* of .*a to b: [1-9]\\d* of")
             .touching("stream", "bandwidth", "burst"),
         outages("outages to b", TO_B, "a to b"),
         outages("outages to a", TO_A, "b to a"),
         Play.of("a firewall drops datagrams")
             .rule("meta l4proto udp drop")
-            .expect("a", "b", "loss", "inconclusive", "no datagram was answered")
-            .expect("b", "a", "loss", "inconclusive", "no datagram was answered")
-            .expect("a", "b", "mtu", "inconclusive", "TCP gets through")
-            .expect("a", "b", "rtt", "inconclusive|pass", "over TCP: p50"),
+            .expect("a", "b", "loss", "unknown", "no UDP packet got a response")
+            .expect("b", "a", "loss", "unknown", "no UDP packet got a response")
+            .expect("a", "b", "mtu", "unknown", "TCP gets through")
+            .expect("a", "b", "rtt", "unknown|ok", "over TCP: p50"),
         Play.of("a firewall refuses the client port of b")
             .rule(TO_B + "tcp dport 2379 reject with tcp reset")
             .expect(
                 "a",
                 "b",
                 "ports",
-                "fail",
+                "critical",
                 "^port 2379: nothing listens there, or a firewall refuses$"),
         Play.of("a firewall drops connections to the peer port of b")
             .rule(TO_B + "tcp dport 2380 drop")
-            .expect("a", "b", "ports", "fail", "^port 2380: no connection within 5s")
+            .expect("a", "b", "ports", "critical", "^port 2380: no connection within 5s")
             .touching("integrity"),
         Play.of("nothing listens on b")
-            .expect("a", "b", "probe", "inconclusive", "answers on b: .*nothing listens there")
-            .expect("b", "a", "probe", "inconclusive", "answers on b: .*nothing listens there"),
+            .expect("a", "b", "probe", "unknown", "responds on b: .*nothing listens there")
+            .expect("b", "a", "probe", "unknown", "responds on b: .*nothing listens there"),
         Play.of("another token on b")
-            .expect("a", "b", "probe", "inconclusive", "answers on b: .*has another token")
-            .expect("b", "a", "probe", "inconclusive", "answers on b: .*has another token"),
+            .expect("a", "b", "probe", "unknown", "responds on b: .*has another token")
+            .expect("b", "a", "probe", "unknown", "responds on b: .*has another token"),
         Play.of("a name without an address")
             .members("a=10.99.1.2,b=no-such-host.invalid")
-            .expect("a", "b", "names", "fail", "no address for the name no-such-host.invalid")
-            .expect("b", "a", "probe", "inconclusive", "no address for the name"),
+            .expect("a", "b", "names", "critical", "no address for the name no-such-host.invalid")
+            .expect("b", "a", "probe", "unknown", "no address for the name"),
         Play.of("a link of 80 Mbit/s to b")
             .router("tc qdisc add dev tob root tbf rate 80mbit burst 64k latency 50ms")
-            .expect("a", "b", "bandwidth", "fail", "^[89]\\.?\\d* MB/s there")
-            .expect("b", "a", "bandwidth", "fail", "[89]\\.?\\d* MB/s back"),
+            .expect("a", "b", "bandwidth", "critical", "^[89]\\.?\\d* MB/s out")
+            .expect("b", "a", "bandwidth", "critical", "[89]\\.?\\d* MB/s back"),
         Play.of("a link of 400 Mbit/s to a")
             .alone()
             .router("tc qdisc add dev toa root tbf rate 400mbit burst 256k latency 50ms")
-            .expect("a", "b", "bandwidth", "warn", "there, [34]\\d(\\.\\d)? MB/s back")
-            .expect("b", "a", "bandwidth", "warn", "^[34]\\d(\\.\\d)? MB/s there"),
-        relay("far away, 25ms each way", 25_000, 0, "warn", "p50 5[0-9]"),
-        relay("too far away, 60ms each way", 60_000, 0, "fail", "p50 12[0-9]"),
-        relay("jitter, 1 to 61ms each way", 1_000, 60_000, "fail|warn", "p50 "),
-        overlay("an overlay that is well", 1450).expect("a", "b", "rtt", "pass", ""),
+            .expect("a", "b", "bandwidth", "warning", "out, [34]\\d(\\.\\d)? MB/s back")
+            .expect("b", "a", "bandwidth", "warning", "^[34]\\d(\\.\\d)? MB/s out"),
+        relay("far away, 25ms each way", 25_000, 0, "warning", "p50 5[0-9]"),
+        relay("too far away, 60ms each way", 60_000, 0, "critical", "p50 12[0-9]"),
+        relay("jitter, 1 to 61ms each way", 1_000, 60_000, "critical|warning", "p50 "),
+        overlay("an overlay that is well", 1450).expect("a", "b", "rtt", "ok", ""),
         overlay("an overlay whose MTU is the underlay's", 1500)
             .expect(
                 "a",
                 "b",
                 "mtu",
-                "warn|fail",
-                "a to b: (the interface has 1500, the path 1450|packets over 1450)")
+                "warning|critical",
+                "a to b: (the interface MTU is 1500, the path MTU 1450|packets over 1450)")
             .expect(
                 "b",
                 "a",
                 "mtu",
-                "warn|fail",
-                "b to a: (the interface has 1500, the path 1450|packets over 1450)")
+                "warning|critical",
+                "b to a: (the interface MTU is 1500, the path MTU 1450|packets over 1450)")
             .touching("stream", "bandwidth"));
   }
 
   private static Play hole(String name, String to, String... ways) {
     Play play = Play.of(name).rule(to + BIG).touching("stream", "bandwidth");
     for (String way : ways) {
-      String reason = way + ": packets over 1400 bytes vanish \\(the interface has 1500\\), and a";
-      play.expect("a", "b", "mtu", "fail", reason).expect("b", "a", "mtu", "fail", reason);
+      String reason = way + ": packets over 1400 bytes are dropped \\(interface MTU 1500\\), and a";
+      play.expect("a", "b", "mtu", "critical", reason).expect("b", "a", "mtu", "critical", reason);
     }
     return play;
   }
@@ -132,8 +134,8 @@ final class Plays {
     return Play.of(name)
         .flapping(to + "drop")
         .options("--duration=6s")
-        .expect("a", "b", "burst", "fail", way + ": everything was lost for [6-9]\\d\\d ms")
-        .expect("b", "a", "burst", "fail", way + ": everything was lost for [6-9]\\d\\d ms")
+        .expect("a", "b", "burst", "critical", way + ": all packets were lost for [6-9]\\d\\dms")
+        .expect("b", "a", "burst", "critical", way + ": all packets were lost for [6-9]\\d\\dms")
         .touching("loss", "stream", "bandwidth", "mtu", "ports");
   }
 

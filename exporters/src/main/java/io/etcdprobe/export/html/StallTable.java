@@ -12,12 +12,12 @@ public record StallTable(List<Stall> stalls, ElectionTiming timing) {
   public String effect(Stall stall) {
     long nanos = stall.nanos();
     if (nanos > timing.leadershipLostNanos()) {
-      return "a leader is lost";
+      return "triggers an election";
     }
     if (nanos > timing.leadershipAtRiskNanos()) {
-      return "a leader can be lost";
+      return "can trigger an election";
     }
-    return nanos > timing.lateHeartbeatNanos() ? "heartbeats are late" : "a heartbeat can be late";
+    return nanos > timing.lateHeartbeatNanos() ? "delays heartbeats" : "can delay a heartbeat";
   }
 
   /** Returns the origin of a stall as one word. */

@@ -37,10 +37,10 @@ public enum StatusStyle {
   /** The style of a status, with the status's own word. */
   public static StatusStyle of(Status status) {
     return switch (status) {
-      case PASS -> GOOD;
-      case WARN -> WARNING;
-      case FAIL -> CRITICAL;
-      case INCONCLUSIVE -> UNKNOWN;
+      case OK -> GOOD;
+      case WARNING -> WARNING;
+      case CRITICAL -> CRITICAL;
+      case UNKNOWN -> UNKNOWN;
     };
   }
 

@@ -5,6 +5,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.export.text.disk.DiskAdvice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,10 +19,9 @@ final class DiskCheck {
     Verdict verdict = report.verdict();
     return new CheckResult(
         WatchStatus.of(verdict.status()),
-        verdict.status() == Status.PASS || verdict.reasons().isEmpty()
-            ? verdict.summary()
-            : verdict.reasons().getFirst().text(),
         verdict.summary(),
+        verdict.summary()
+            + (verdict.status() == Status.OK ? "" : ". Next: " + DiskAdvice.next(report)),
         figures(verdict.reasons()));
   }
 
@@ -48,7 +48,7 @@ final class DiskCheck {
                   new PerformanceData("iops", Math.rint(measured), "", decision.limits(), true))
               : Stream.empty();
       // Without a stall there is no sample, and the longest is 0.
-      case STALL -> time(reason.status() != Status.INCONCLUSIVE, "longest_stall", decision);
+      case STALL -> time(reason.status() != Status.UNKNOWN, "longest_stall", decision);
       case IO_ERROR, TARGET -> Stream.empty();
     };
   }

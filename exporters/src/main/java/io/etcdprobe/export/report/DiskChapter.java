@@ -12,7 +12,6 @@ import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
-import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.export.html.Plot;
 import io.etcdprobe.export.html.StallTable;
 import io.etcdprobe.export.html.StatusStyle;
@@ -20,9 +19,10 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.disk.DiskAdvice;
+import io.etcdprobe.export.text.disk.DiskCommandText;
 import io.etcdprobe.export.text.disk.DiskHeader;
 import io.etcdprobe.export.text.disk.ForecastText;
-import io.etcdprobe.export.text.disk.NoiseText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
    */
   public record Percentiles(String id, String name, LatencyProfile profile, Plot chart) {
 
-    /** Returns the highest percentile that the samples support, such as {@code 99.9 %}. */
+    /** Returns the highest percentile that the samples support, such as {@code 99.9%}. */
     public String highest() {
       return PercentilePicture.percentile(PercentilePicture.nines(profile.count()));
     }
@@ -67,7 +67,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
         report.verdict().status(),
         "disk under",
         report.target().path(),
-        report.verdict().summary(),
+        Sentence.capital(report.verdict().summary()),
         report.start());
   }
 
@@ -82,31 +82,29 @@ public record DiskChapter(DiskReport report) implements Chapter {
     SequentialIops burst = report.backToBack();
     String how =
         switch (load.pattern()) {
-          case ETCD -> "as etcd does: records to its log, each made durable by fdatasync";
+          case ETCD -> "as etcd does: WAL appends, each followed by fdatasync";
           case FIO ->
               "as the well-known fio recipe does: small records, each made durable by"
                   + " fdatasync";
           case DSYNC -> "small records with O_DSYNC, so that each write is durable when it returns";
-          case DIRECT -> "whole blocks with O_DIRECT and O_DSYNC, past the page cache";
+          case DIRECT -> "whole blocks with O_DIRECT and O_DSYNC, bypassing the page cache";
         };
     return "For "
         + LatencyText.span(Duration.ofNanos(load.measuredNanos()))
         + ", etcd-probe wrote to this disk "
         + how
-        + (load.pattern() == WritePattern.ETCD
-            ? ", and the commits of its database beside them. "
-            : ". ")
+        + (load.pattern() == WritePattern.ETCD ? ", and database commits at the same time. " : ". ")
         + (load.ratePerSecond() == null
-            ? "Each write began when the one before it was done."
+            ? "It wrote back to back."
             : Quantity.rate(load.ratePerSecond())
-                + " writes a second were due, whether or not the disk kept up.")
+                + " writes per second were scheduled, whether or not the disk kept up.")
         + (burst == null || load.ratePerSecond() == null
             ? ""
             : " At the end it wrote back to back for "
                 + LatencyText.span(Duration.ofNanos(burst.nanos()))
                 + ".")
         + (load.decided() ? " It ended when the verdict was certain." : "")
-        + (load.interrupted() ? " Somebody ended it early." : "");
+        + (load.interrupted() ? " It was interrupted." : "");
   }
 
   /** Returns the reasons for the verdict. */
@@ -139,12 +137,12 @@ public record DiskChapter(DiskReport report) implements Chapter {
   /** What a bound is about, in the words of the pictures. */
   private static String name(Bound bound) {
     return switch (bound) {
-      case WAL_FSYNC_P99 -> "99% of fdatasyncs take at most";
-      case BACKEND_COMMIT_P99 -> "99% of database commits take at most";
-      case SEQUENTIAL_IOPS -> "durable writes a second";
+      case WAL_FSYNC_P99 -> "fsync p99";
+      case BACKEND_COMMIT_P99 -> "database commit p99";
+      case SEQUENTIAL_IOPS -> "sequential writes/s";
       case STALL -> "longest stall";
-      case IO_ERROR -> "errors of the disk";
-      case TARGET -> "kind of disk";
+      case IO_ERROR -> "I/O errors";
+      case TARGET -> "file system";
     };
   }
 
@@ -171,7 +169,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
             commit.maxNanos(),
             ofFsync == null ? 0 : ofFsync.limits().hard(),
             ofCommit == null ? 0 : ofCommit.limits().hard());
-    Percentiles first = percentiles("fsync", "fdatasyncs", fsync, ofFsync, scale);
+    Percentiles first = percentiles("fsync", "fsyncs", fsync, ofFsync, scale);
     return commit.isEmpty()
         ? List.of(first)
         : List.of(first, percentiles("commit", "database commits", commit, ofCommit, scale));
@@ -220,13 +218,15 @@ public record DiskChapter(DiskReport report) implements Chapter {
 
   /** Returns the command that repeats the measurement. */
   public String command() {
-    return CommandText.of(report);
+    return DiskCommandText.exact(report);
   }
 
   @Override
   public void write(Markdown text) {
+    text.advice("Impact", DiskAdvice.impact(report));
+    text.advice("Next", DiskAdvice.next(report));
     text.paragraph(workload());
-    text.table("", "judged", "measured (95%)", "warns from", "fails from");
+    text.table("", "check", "measured (95% interval)", "warning at", "critical at");
     for (Reason reason : report.verdict().reasons()) {
       row(text, reason);
     }
@@ -241,21 +241,12 @@ public record DiskChapter(DiskReport report) implements Chapter {
               + LatencyText.of(longest.nanos())
               + " at "
               + longest.at()
-              + ", and the "
+              + " (cause: "
               + StallTable.whose(longest.origin())
-              + " stood still");
+              + ")");
     }
-    String neighbours = NoiseText.advice(report);
-    if (neighbours != null) {
-      text.item(Markdown.text(neighbours));
-    }
-    Forecast forecast = report.forecast();
-    if (forecast != null) {
-      text.item(Markdown.text(ForecastText.of(forecast, report.workload().timing())));
-      String advice = ForecastText.advice(forecast);
-      if (advice != null) {
-        text.item("give etcd " + Markdown.text(advice));
-      }
+    if (ForecastText.isUseful(report)) {
+      text.item("forecast: " + Markdown.text(ForecastText.of(report)));
     }
     text.item("disk: " + Markdown.code(DiskHeader.device(report.target())));
     text.item("file system: " + Markdown.code(DiskHeader.fileSystem(report.target())));
@@ -264,12 +255,12 @@ public record DiskChapter(DiskReport report) implements Chapter {
             + Markdown.text(report.tool().version())
             + ", Linux "
             + Markdown.text(report.host().kernel())
-            + "; measure it again:");
+            + "; to measure again:");
     text.block(command());
   }
 
   private static void row(Markdown text, Reason reason) {
-    String status = StatusStyle.of(reason.status()).sign() + " " + reason.status().key();
+    String status = StatusStyle.of(reason.status()).sign() + " " + reason.status().name();
     Reason.Decision decision = measured(reason);
     if (decision == null) {
       text.row(status, Markdown.text(reason.text()), "", "", "");

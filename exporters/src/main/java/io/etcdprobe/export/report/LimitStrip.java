@@ -8,9 +8,9 @@ import io.etcdprobe.export.html.Plot.Spot;
 import java.util.Locale;
 
 /**
- * A measured value and its interval on a strip with three fields: pass, warn, fail. The fields are
- * at the same place for each bound, whatever its unit and whether more is better or worse. So one
- * look down the page shows where a disk stands.
+ * A measured value and its interval on a strip with three fields: OK, warning, critical. The fields
+ * are at the same place for each bound, whatever its unit and whether more is better or worse. So
+ * one look down the page shows where a disk stands.
  */
 final class LimitStrip {
 
@@ -43,11 +43,11 @@ final class LimitStrip {
     plot.line("cap", new Spot(high, middle - 5), new Spot(high, middle + 5));
     plot.dot("value", new Spot(place(decision.measured(), decision, moreIsWorse), middle));
     double words = FIELD + 16;
-    plot.text("tick", new Spot(SOFT_AT / 2, words), Anchor.MIDDLE, "pass");
+    plot.text("tick", new Spot(SOFT_AT / 2, words), Anchor.MIDDLE, "OK");
     plot.text("limit", new Spot(SOFT_AT, words), Anchor.MIDDLE, of(soft(decision), unit));
-    plot.text("tick", new Spot((SOFT_AT + HARD_AT) / 2, words), Anchor.MIDDLE, "warn");
+    plot.text("tick", new Spot((SOFT_AT + HARD_AT) / 2, words), Anchor.MIDDLE, "WARNING");
     plot.text("limit", new Spot(HARD_AT, words), Anchor.MIDDLE, of(hard(decision), unit));
-    plot.text("tick", new Spot(100, words), Anchor.END, "fail");
+    plot.text("tick", new Spot(100, words), Anchor.END, "CRITICAL");
     return plot;
   }
 
@@ -65,9 +65,9 @@ final class LimitStrip {
         + of(decision.low(), unit)
         + " and "
         + of(decision.high(), unit)
-        + "; warns from "
+        + "; warning at "
         + of(soft(decision), unit)
-        + ", fails from "
+        + ", critical at "
         + of(hard(decision), unit);
   }
 

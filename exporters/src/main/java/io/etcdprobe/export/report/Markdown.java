@@ -3,6 +3,8 @@ package io.etcdprobe.export.report;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Writes Markdown as GitHub renders it. The methods that write take text that is Markdown already;
@@ -66,6 +68,25 @@ public final class Markdown {
     apart();
     out.append(markdown).append('\n');
     return this;
+  }
+
+  /**
+   * Writes labeled advice, with its commands in backticks as code. Writes nothing if it is empty.
+   */
+  Markdown advice(String label, String advice) {
+    if (advice.isEmpty()) {
+      return this;
+    }
+    return paragraph("**" + label + ":** " + withCommands(advice));
+  }
+
+  /** Escapes advice, and keeps its commands in backticks as code. */
+  static String withCommands(String advice) {
+    String[] parts = advice.split("`", -1);
+    return IntStream.range(0, parts.length)
+        .filter(i -> !parts[i].isBlank())
+        .mapToObj(i -> i % 2 == 1 ? code(parts[i]) : text(parts[i]))
+        .collect(Collectors.joining(" "));
   }
 
   /** An item of a list. Items that follow each other are one list. */

@@ -56,7 +56,7 @@ final class PercentilePicture {
     int digits = Math.max(0, (int) Math.ceil(nines - 1e-9) - 2);
     double unit = Math.pow(10, digits);
     double percent = Math.floor((100 - 100 * Math.pow(10, -nines)) * unit + 1e-6) / unit;
-    return String.format(Locale.ROOT, "%." + digits + "f %%", percent);
+    return String.format(Locale.ROOT, "%." + digits + "f%%", percent);
   }
 
   /**
@@ -119,12 +119,12 @@ final class PercentilePicture {
         "name warning",
         new Spot(100, soft + LINE - 3),
         Anchor.END,
-        "warns from " + LatencyText.of(decision.limits().soft()) + " at 99%");
+        "p99 warning " + LatencyText.of(decision.limits().soft()));
     plot.text(
         "name critical",
         new Spot(100, hard - 4),
         Anchor.END,
-        "fails from " + LatencyText.of(decision.limits().hard()) + " at 99%");
+        "p99 critical " + LatencyText.of(decision.limits().hard()));
   }
 
   private static void curve(

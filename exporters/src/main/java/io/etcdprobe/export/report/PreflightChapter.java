@@ -11,13 +11,18 @@ import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultException;
 import io.etcdprobe.export.json.ResultObject;
-import io.etcdprobe.export.text.preflight.PreflightText;
+import io.etcdprobe.export.text.CommandText;
+import io.etcdprobe.export.text.preflight.PreflightSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A result of {@code etcd-probe preflight run}. */
 public record PreflightChapter(PreflightReport result) implements Chapter {
+
+  /** The default of {@code preflight run}: etcd's peer and client ports. */
+  private static final String DEFAULT_PORTS = "2380,2379";
 
   static Chapter read(ResultObject result) throws ResultException {
     return new PreflightChapter(DocumentType.PREFLIGHT.read(result));
@@ -25,15 +30,11 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
 
   @Override
   public Headline headline() {
-    List<PathResult> deciding =
-        result.pairs().stream().filter(path -> path.ends().index() == 0).toList();
-    long alike = deciding.stream().filter(path -> path.status() == result.status()).count();
     return Headline.of(
         result.status(),
         "network between",
         String.join(", ", result.members()),
-        Sentence.capital(
-            PreflightText.summary(result.status(), alike, deciding.size(), result.complete())),
+        Sentence.capital(PreflightSummary.reason(result)),
         result.start());
   }
 
@@ -69,7 +70,21 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
 
   /** Returns the command that repeats the measurement. */
   public String command() {
-    return CommandText.of(result);
+    CommandText line = new CommandText("preflight run");
+    line.add("token-file", "FILE");
+    line.timing(result.timing());
+    if (!result.ports().isEmpty() && !result.ports().equals(DEFAULT_PORTS)) {
+      line.add("ports", result.ports());
+    }
+    for (List<String> mesh : result.meshes()) {
+      line.add("members", mesh.stream().map(this::member).collect(Collectors.joining(",")));
+    }
+    return line.toString();
+  }
+
+  private String member(String name) {
+    String addresses = result.addresses(name);
+    return addresses.isEmpty() || addresses.equals(name) ? name : name + "=" + addresses;
   }
 
   /** Returns the advice on etcd's timing flags. */
@@ -77,19 +92,17 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
     PathTimingAdvice advice = result.advice();
     return advice.timing() == null || !advice.changes()
         ? advice.reason()
-        : "Give every member these: " + advice.reason();
+        : "Set these flags on all members, because " + advice.reason();
   }
 
   /** Formats a timing as etcd's flags. */
   public static String flags(ElectionTiming timing) {
-    return "--heartbeat-interval="
-        + timing.heartbeat().toMillis()
-        + " --election-timeout="
-        + timing.election().toMillis();
+    return CommandText.etcdFlags(timing);
   }
 
   @Override
   public void write(Markdown text) {
+    text.advice("Impact", PreflightSummary.impact(result));
     List<String> columns = columns();
     text.table(
         Stream.concat(
@@ -113,7 +126,7 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
           (advice.timing() == null ? "" : Markdown.code(flags(advice.timing())) + ": ")
               + Markdown.text(advice.reason()));
     }
-    text.item("etcd-probe " + Markdown.text(result.tool().version()) + "; measure it again:");
+    text.item("etcd-probe " + Markdown.text(result.tool().version()) + "; to measure again:");
     text.block(command());
   }
 
@@ -122,14 +135,14 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
         .map(path ->
             StatusStyle.of(path.status()).sign()
                 + " "
-                + path.status().key()
+                + path.status().name()
                 + (path.p99Nanos() == null ? "" : " " + LatencyText.of(path.p99Nanos())))
         .orElse(Formats.UNKNOWN);
   }
 
   private static String item(PathResult path, PathCheck check) {
     return "**"
-        + check.status().key()
+        + check.status().name()
         + "** "
         + Markdown.code(path.ends().from())
         + " to "
@@ -139,7 +152,7 @@ public record PreflightChapter(PreflightReport result) implements Chapter {
         + ": "
         + Markdown.text(check.reason())
         + (check.waived()
-            ? "; waived"
-            : check.advice() == null ? "" : ". What to do: " + Markdown.text(check.advice()));
+            ? " (ignored)"
+            : check.advice() == null ? "" : ". " + Markdown.withCommands(check.advice()));
   }
 }

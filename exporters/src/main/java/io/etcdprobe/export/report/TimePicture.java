@@ -90,7 +90,7 @@ final class TimePicture {
   }
 
   private Plot plot() {
-    latencies("fdatasync", Point::walFsync, this::limits);
+    latencies("fsync", Point::walFsync, this::limits);
     if (report.latency(Phase.BACKEND_COMMIT).count() > 0) {
       // No limits here: a slow commit holds up no heartbeat.
       latencies("Database commit", Point::backendCommit, (plot, here) -> {});
@@ -112,9 +112,9 @@ final class TimePicture {
     double pause = timeline.points().stream().mapToDouble(Point::hiccupNanos).max().orElse(0);
     lanes.add(
         pause == 0
-            ? new Lane("Pauses of the machine: none of 1ms", 0, this::nothing)
+            ? new Lane("Host pauses: none over 1ms", 0, this::nothing)
             : new Lane(
-                "Pauses of the machine, up to " + LatencyText.of(pause),
+                "Host pauses, up to " + LatencyText.of(pause),
                 LOW_LANE,
                 (plot, top, bottom) ->
                     bars(plot, top, bottom, point -> point.hiccupNanos() / pause)));
@@ -122,7 +122,7 @@ final class TimePicture {
     if (steal > 0) {
       lanes.add(
           new Lane(
-              "Processor time stolen, up to " + Quantity.percent(steal),
+              "CPU steal, up to " + Quantity.percent(steal),
               LOW_LANE,
               (plot, top, bottom) -> bars(plot, top, bottom, point -> stolen(point) / steal)));
     }
@@ -204,8 +204,8 @@ final class TimePicture {
 
   private void limits(Plot plot, LatencyScale here) {
     ElectionTiming timing = report.workload().timing();
-    limit(plot, here, timing.heartbeatNanos(), "warning", "a heartbeat can be late");
-    limit(plot, here, timing.leadershipAtRiskNanos(), "critical", "a leader can be lost");
+    limit(plot, here, timing.heartbeatNanos(), "warning", "delays heartbeats");
+    limit(plot, here, timing.leadershipAtRiskNanos(), "critical", "can trigger an election");
   }
 
   private static void limit(Plot plot, LatencyScale here, long nanos, String look, String meaning) {

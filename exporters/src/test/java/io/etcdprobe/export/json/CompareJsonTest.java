@@ -45,7 +45,7 @@ class CompareJsonTest {
     JsonNode comparison = json(Comparisons.stalling());
     JsonNode pair = comparison.at("/pairs/0");
 
-    assertThat(comparison.at("/not_worse").asText()).isEqualTo("fail");
+    assertThat(comparison.at("/not_worse").asText()).isEqualTo("critical");
     assertThat(comparison.at("/runs/1/name").asText()).isEqualTo("after.json");
     assertThat(pair.at("/outcome").asText()).isEqualTo("worse");
     assertThat(pair.at("/decided_by").asText()).isEqualTo("unsafe");

@@ -63,15 +63,15 @@ class DiskJsonTest {
     assertThat(document.at("/host/pressure").isNull()).isTrue();
     assertThat(document.at("/target/device").isNull()).isTrue();
     assertThat(document.at("/forecast").isNull()).isTrue();
-    assertThat(document.at("/verdict/status").asText()).isEqualTo("inconclusive");
+    assertThat(document.at("/verdict/status").asText()).isEqualTo("unknown");
   }
 
   @Test
   void shouldNameTheStatusOfAFailingDiskAndItsReasons() throws IOException {
     JsonNode verdict = json(Reports.stalling()).get("verdict");
 
-    assertThat(verdict.get("status").asText()).isEqualTo("fail");
-    assertThat(verdict.at("/reasons/0/status").asText()).isEqualTo("fail");
+    assertThat(verdict.get("status").asText()).isEqualTo("critical");
+    assertThat(verdict.at("/reasons/0/status").asText()).isEqualTo("critical");
     assertThat(verdict.get("reasons")).hasSize(5);
   }
 

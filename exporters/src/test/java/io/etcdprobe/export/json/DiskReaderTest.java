@@ -69,7 +69,7 @@ class DiskReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "\"status\" : \"fail\"|\"status\" : \"fine\"|status is 'fine', which this version",
+        "\"status\" : \"critical\"|\"status\" : \"fine\"|status is 'fine', which this version",
         "\"summary\"|\"x\"|verdict.summary is missing",
         "\"stall_count\" : 2|\"stall_count\" : \"2\"|stall_count has the wrong type",
         "\"size_bytes\" : 2300|\"size_bytes\" : 99999999999|workload.size_bytes is out of range",

@@ -61,7 +61,7 @@ class PreflightJsonTest {
     assertThat(pair.at("/mtu/up/path_bytes").asInt()).isEqualTo(1400);
     assertThat(pair.at("/mtu/up/kind").asText()).isEqualTo("silent");
     assertThat(pair.at("/mtu/down/kind").asText()).isEqualTo("whole");
-    assertThat(pair.at("/status").asText()).isEqualTo("fail");
+    assertThat(pair.at("/status").asText()).isEqualTo("critical");
     assertThat(pair.at("/tcp/request_up/complete").asBoolean()).isFalse();
   }
 

@@ -151,7 +151,7 @@ class MonitorLineTest {
   void shouldGiveTheLimitsOfADiskWithItsFigures() {
     String line = plugin(CheckResult.of(Reports.stalling()));
 
-    assertThat(line).startsWith("CRITICAL: 2 stalls, the longest 2s in fdatasync of the WAL");
+    assertThat(line).startsWith("CRITICAL: disk stalled for 2s").contains(". Next: Replace");
     assertThat(figures(line))
         .containsEntry("longest_stall", "2s;0.1;0.9")
         .containsEntry("fsync_p99", "0.0800s;0.01;0.05".replace("0.0800", value(line)))
@@ -171,12 +171,12 @@ class MonitorLineTest {
   @Test
   void shouldNameTheWorstPath() {
     assertThat(plugin(CheckResult.of(Preflights.healthy())))
-        .startsWith("OK: all 6 paths carry etcd | 'paths'=6;;;0 'rtt_p99'=0.000");
+        .startsWith("OK: all 6 links are good enough for etcd | 'paths'=6;;;0 'rtt_p99'=0.000");
     assertThat(plugin(CheckResult.of(Preflights.holed())))
-        .startsWith("CRITICAL: a to b: mtu: ")
-        .contains(". What to do: ", ". Also: ");
+        .startsWith("CRITICAL: an MTU mismatch between a and b (2 of 6 links); ")
+        .contains(". Next: Set the MTU");
     assertThat(brief(CheckResult.of(Preflights.stopped())))
-        .isEqualTo("UNKNOWN: stopped before all pairs were probed");
+        .isEqualTo("UNKNOWN: stopped before all links were measured");
   }
 
   @Test

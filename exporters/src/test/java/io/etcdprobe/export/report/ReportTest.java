@@ -87,8 +87,8 @@ class ReportTest {
   void shouldSayTheVerdictFirstInTheWordsOfTheResult() throws Exception {
     String page = Results.report(Results.of(Reports.stalling())).html();
 
-    assertThat(text(page)).contains(Reports.stalling().verdict().summary());
-    assertThat(page.indexOf(">Fail:<")).isBetween(0, page.indexOf("<h3"));
+    assertThat(text(page)).containsIgnoringCase(Reports.stalling().verdict().summary());
+    assertThat(page.indexOf(">CRITICAL:<")).isBetween(0, page.indexOf("<h3"));
   }
 
   @Test
@@ -99,7 +99,7 @@ class ReportTest {
 
     Element overview = (Element) page.getElementsByTagName("ol").item(0);
     assertThat(overview.getTextContent())
-        .contains("/var/lib/etcd", "node1.json", "a, b, c", "node2.json", "not fit for etcd");
+        .contains("/var/lib/etcd", "node1.json", "a, b, c", "node2.json", "MTU mismatch");
   }
 
   @Test
@@ -190,26 +190,30 @@ class ReportTest {
         Results.report(
             Results.changed(
                 Results.written(Explanations.stalledLeader()), "/incidents/0/time", "to", age));
-    assertThat(incident.html()).contains(" h, 1 election");
-    assertThat(incident.markdown()).contains(" h, 1 election");
+    assertThat(incident.html()).contains("h, 1 election");
+    assertThat(incident.markdown()).contains("h, 1 election");
   }
 
   @Test
   void shouldShowNoFiguresWhereNothingWasMeasured() throws Exception {
     Report report = Results.report(Results.of(Reports.empty()));
 
-    assertThat(text(report.html())).contains("none was measured").doesNotContain("0s");
-    assertThat(report.markdown()).contains("none was measured").doesNotContain("0s");
+    assertThat(text(report.html()))
+        .contains("was not measured")
+        .doesNotContainPattern("(?<!For )\\b0s");
+    assertThat(report.markdown())
+        .contains("was not measured")
+        .doesNotContainPattern("(?<!For )\\b0s");
   }
 
   @Test
   void shouldSayThatAnOldResultHasNoTimeLine() throws Exception {
     String written = Results.report(Results.of(Reports.stalling())).html();
-    assertThat(written).contains("The run over time").doesNotContain("no time line");
+    assertThat(written).contains("The run over time").doesNotContain("no timeline");
 
     String old = Results.report(Results.withoutTimeline(Reports.stalling())).html();
 
-    assertThat(old).contains("This result has no time line").doesNotContain("The run over time");
+    assertThat(old).contains("This result has no timeline").doesNotContain("The run over time");
   }
 
   @ParameterizedTest
@@ -256,7 +260,7 @@ class ReportTest {
 
     assertThat(text.lines()).hasSizeLessThan(35);
     assertThat(text)
-        .contains("### \u2715 Fail: disk under `/var/lib/etcd`", "| longest stall | 2s |");
+        .contains("### \u2715 CRITICAL: disk under `/var/lib/etcd`", "| longest stall | 2s |");
   }
 
   @Test

@@ -39,25 +39,25 @@ final class DiskFault {
     String after = writes == 0 ? "" : " after " + writes + " writes";
     return new ProbeException(
         switch (failed.errno()) {
-          case ENOSPC -> directory + " " + NoSpace.ranOut(volume, after) + " and run again";
+          case ENOSPC -> directory + " " + NoSpace.ranOut(volume, after) + " and run again.";
           case EDQUOT ->
               "the disk quota in "
                   + directory
                   + " was exhausted"
                   + after
-                  + "; free some space and run again";
+                  + ". Free some space and run again.";
           case ENOENT, ESTALE ->
-              directory + " was removed" + after + ", with the files of this run; run again";
+              directory + " was removed" + after + ", with the files of this run. Run again.";
           case EFBIG ->
-              "this user may not write files of the size that the run needs in "
+              "the file size limit is too low for the run in "
                   + directory
-                  + "; raise the limit (ulimit -f)";
+                  + ". Raise it with ulimit -f.";
           case EBADF -> "stopped" + after;
           case EINVAL ->
               failed.call()
                   + " in "
                   + directory
-                  + " is not supported by its file system; try another --pattern";
+                  + " is not supported by its file system. Try another --pattern.";
           default -> "cannot measure in " + directory + after + ": " + failed.getMessage();
         },
         failed);

@@ -88,9 +88,9 @@ public final class DiskRun implements AutoCloseable {
     if (run == null) {
       throw new ProbeException(
           options.directory()
-              + " has not answered for "
+              + " has not responded for "
               + FIRST_LOOK.toSeconds()
-              + " s: its disk or server hangs, and so would etcd; see dmesg");
+              + "s, so its disk or file server hangs. Check dmesg.");
     }
     return run;
   }
@@ -133,10 +133,9 @@ public final class DiskRun implements AutoCloseable {
       found.add(
           new TargetWarning(
               "small-segments",
-              "the WAL's segments have "
+              "the volume has no room for etcd's WAL segments of 64 MB, so this run used "
                   + segmentBytes / 1_000_000
-                  + " MB here, as there is no room for etcd's of 64 MB: a new one comes more often"
-                  + " than in etcd",
+                  + " MB",
               false));
     }
     return List.copyOf(found);

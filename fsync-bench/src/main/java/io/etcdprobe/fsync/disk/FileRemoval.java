@@ -68,8 +68,8 @@ final class FileRemoval {
 
   private String left() {
     return workspace
-        + " is left, because the disk has not removed it in "
+        + " is left behind, because removing it timed out after "
         + TIMEOUT.toSeconds()
-        + "s; the next run there removes it";
+        + "s. The next run removes it.";
   }
 }

@@ -14,6 +14,7 @@ import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.forecast.StallHistory;
 import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
@@ -109,7 +110,7 @@ final class ReportBuilder {
             stalls,
             history(),
             ended.measuredNanos(),
-            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::text).toList(),
+            warnings.stream().filter(TargetWarning::judged).map(TargetWarning::problem).toList(),
             failure == null ? null : DiskFault.result(failure),
             ended.check.certain() ? ended.check.measured.certain() : Map.of(),
             Map.of(
@@ -119,10 +120,14 @@ final class ReportBuilder {
                 throttled,
                 Bound.SEQUENTIAL_IOPS,
                 throttledWhileWriting()));
+    Verdict verdict =
+        DiskJudge.judge(evidence, options.bounds(), options.timing(), options.members());
+    boolean busy =
+        warnings.stream().anyMatch(each -> each.code().equals(TargetWarning.CPU_CONTENTION));
     return new DiskReport(
         Tool.version(toolVersion),
         ended.start(),
-        DiskJudge.judge(evidence, options.bounds(), options.timing(), options.members()),
+        busy ? DiskJudge.withBusyCpus(verdict) : verdict,
         DiskJudge.forecast(evidence, options.timing(), options.members()),
         target,
         warnings,
@@ -148,16 +153,14 @@ final class ReportBuilder {
       warnings.add(
           new TargetWarning(
               "ftruncate-preallocation",
-              "the file system cannot preallocate (fallocate): segments are sparse files, as etcd's"
-                  + " would be here, and every append also allocates blocks",
+              "the file system does not support fallocate, so every append also allocates blocks",
               false));
     }
     if (!judgesWrites()) {
       warnings.add(
           new TargetWarning(
               "no-burst",
-              "durable sequential writes per second were not measured (--no-burst): a cap on writes"
-                  + " would not show",
+              "the write rate was not measured (--no-burst), so an IOPS limit would not show",
               false));
     }
     if (!fsync.isEmpty()) {
@@ -178,22 +181,20 @@ final class ReportBuilder {
     if (throttled >= DiskJudge.THROTTLED) {
       warnings.add(
           new TargetWarning(
-              "cpu-contention",
-              "for up to "
+              TargetWarning.CPU_LIMIT,
+              "a CPU limit paused etcd-probe up to "
                   + Math.round(100 * throttled)
-                  + "% of the time etcd-probe stood still, as its control group had no processor"
-                  + " time left: this limit, not the disk, caused part of these latencies",
+                  + "% of the time. Raise the CPU limit of its container or cgroup (cpu.max).",
               false));
     } else if (runDelayNanos > CPU_SHARE * busy) {
       warnings.add(
           new TargetWarning(
-              "cpu-contention",
-              "the writing thread waited "
-                  + LatencyText.of(runDelayNanos)
-                  + " for a processor, while its writes took "
+              TargetWarning.CPU_CONTENTION,
+              "the writes took "
                   + LatencyText.of(busy)
-                  + ": busy processors, not the disk, caused part of these latencies; etcd would"
-                  + " suffer from them too; to judge the disk alone, measure on an idle node",
+                  + " in total, and the writing thread waited "
+                  + LatencyText.of(runDelayNanos)
+                  + " for a CPU. Find what keeps the CPUs busy: `top`",
               false));
     }
   }
@@ -208,12 +209,11 @@ final class ReportBuilder {
       warnings.add(
           new TargetWarning(
               "unseen-writers",
-              "other processes wrote some "
+              "other processes wrote about "
                   + device.othersWrittenBytes() / 1_000_000
                   + " MB to "
                   + device.name()
-                  + " meanwhile, which may make these writes slower; who it was can be seen only as"
-                  + " root on the host",
+                  + " during the run. Run as root on the host to see which.",
               false));
     }
   }

@@ -73,14 +73,14 @@ final class SpaceCheck {
             options.directory()
                 + " has "
                 + mebibytes(volume.freeBytes())
-                + " free, the run needs "
+                + " free, but the run needs "
                 + mebibytes(needed)
                 + " and leaves "
                 + mebibytes(kept)
-                + " to etcd; "
+                + " for etcd. "
                 + (volume.sizeBytes() < Math.max(TargetInspector.LEAST_BYTES, needed + kept)
-                    ? "take a larger volume; etcd needs one, too"
-                    : "free " + mebibytes(needed - room + (1 << 20) - 1))
+                    ? "Use a larger volume"
+                    : "Free " + mebibytes(needed - room + (1 << 20) - 1))
                 + shorter(options, planned, segment, room));
       }
       segment /= 2;
@@ -101,7 +101,7 @@ final class SpaceCheck {
             / (options.durationNanos() + options.warmupNanos());
     return neededBytes(options, planned * part, segment) > room
         ? ""
-        : " or give --duration " + rounded / 1_000_000_000 + "s";
+        : " or use --duration " + rounded / 1_000_000_000 + "s";
   }
 
   /** The most bytes that a run has on disk at the same time, with etcd's segments. */

@@ -43,11 +43,11 @@ final class SpaceWatch implements AutoCloseable {
         long kept = ReservedSpace.bytes(volume.sizeBytes());
         if (volume.isKnown() && volume.freeBytes() < kept) {
           shortage =
-              "the run ended early and removed its files: others filled the volume, which had "
+              "the run ended early because other processes filled the volume ("
                   + (volume.freeBytes() >> 20)
-                  + " MiB free, and "
+                  + " MiB free). Free some space: etcd-probe leaves "
                   + (kept >> 20)
-                  + " MiB are left to etcd";
+                  + " MiB for etcd.";
           stop.run();
         }
       }

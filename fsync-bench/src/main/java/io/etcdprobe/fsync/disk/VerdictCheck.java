@@ -96,7 +96,7 @@ final class VerdictCheck {
   /** Whether it ended early because a value was certainly beyond its hard limit. */
   boolean fails() {
     return certain
-        && (measured.certain().containsValue(Status.FAIL)
+        && (measured.certain().containsValue(Status.CRITICAL)
             || longestStallNanos() >= options.bounds().stall().hard());
   }
 }

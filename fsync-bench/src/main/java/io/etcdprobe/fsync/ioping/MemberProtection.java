@@ -33,7 +33,7 @@ final class MemberProtection {
     }
     if (status.links() > 1 && !options.write().force()) {
       throw refused(
-          "\"%s\" has %d hard links, so it may be a file of an etcd member; use another file"
+          "\"%s\" has %d hard links, so it may be a file of an etcd member. Use another file."
               .formatted(options.path(), status.links()));
     }
   }
@@ -54,7 +54,7 @@ final class MemberProtection {
         && volume.isKnown()
         && volume.freeBytes() - bytes < kept) {
       throw refused(
-          "\"%s\" has %d MiB free, of which %d MiB are left to etcd; give a smaller -S"
+          "\"%s\" has %d MiB free, of which %d MiB are reserved for etcd. Use a smaller -S"
               .formatted(options.path(), volume.freeBytes() >> 20, kept >> 20));
     }
   }

@@ -22,6 +22,7 @@ public final class PosixDirectory implements AutoCloseable {
   private static final int AT_FDCWD = -100;
   private static final int AT_REMOVEDIR = 0x200;
   private static final int LOCK_EXCLUSIVE_NOW = 2 | 4;
+  private static final int UNLOCK = 8;
 
   private final int descriptor;
   private final String name;
@@ -164,6 +165,12 @@ public final class PosixDirectory implements AutoCloseable {
       }
       throw failed;
     }
+  }
+
+  /** Releases the lock that {@link #tryLock} took. */
+  public void unlock() throws PosixException {
+    MemorySegment state = LibC.newState();
+    check((int) LibC.FLOCK.call(state, descriptor, UNLOCK), state, "flock", name);
   }
 
   /** The status of the directory itself. */

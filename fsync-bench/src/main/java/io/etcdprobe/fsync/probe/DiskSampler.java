@@ -232,7 +232,7 @@ final class DiskSampler {
   private String rate() {
     return "one sample every "
         + LatencyText.of(schedule.intervalNanos())
-        + " until it is quick again";
+        + " until it is fast again";
   }
 
   /** Hands a sample over; returns whether it went well. */
@@ -259,7 +259,7 @@ final class DiskSampler {
             + LatencyText.of(stall.nanos())
             + " at "
             + stall.at().truncatedTo(ChronoUnit.MILLIS)
-            + (stall.origin() == StallOrigin.HOST ? ", while the host did not run us either" : "");
+            + (stall.origin() == StallOrigin.HOST ? ", while the whole host paused" : "");
   }
 
   /** Changes a full file and inspects the current one; returns whether that was fast enough. */

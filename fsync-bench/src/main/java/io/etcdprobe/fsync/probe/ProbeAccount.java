@@ -66,7 +66,7 @@ final class ProbeAccount {
       is =
           new Status(
               ProbeState.BACKING_OFF,
-              "the disk has not answered for " + LatencyText.of(underWayNanos));
+              "the disk has not responded for " + LatencyText.of(underWayNanos));
     }
     RecentSamples.Profiles profiles = recent.profiles(now);
     return new DiskProbeReport(

@@ -46,7 +46,7 @@ final class ProbeFiles implements ProbedVolume {
 
   @Override
   public ProbeSegment open() throws ProbeException, ProbeUnavailableException, PosixException {
-    Workspace opened = Workspace.open(directory, link, spared);
+    Workspace opened = Workspace.openShared(directory, link, spared);
     workspace = opened;
     SpaceGuard.requireToBegin(directory, opened.volume(), SEGMENT_BYTES);
     return create(opened);

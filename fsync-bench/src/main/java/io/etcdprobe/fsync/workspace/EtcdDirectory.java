@@ -19,8 +19,8 @@ public final class EtcdDirectory {
     if (is(open)) {
       throw new ProbeException(
           directory
-              + " is an etcd member's own directory, where nothing else may write; give its data"
-              + " directory (--data-dir) or another one on the same file system");
+              + " is an etcd member's own directory, where nothing else may write. Use its data"
+              + " directory (--data-dir), or another one on the same file system.");
     }
   }
 

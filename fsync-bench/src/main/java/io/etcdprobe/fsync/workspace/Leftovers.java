@@ -20,17 +20,28 @@ final class Leftovers {
   private Leftovers() {}
 
   /**
-   * Identifies the run whose workspace is in the directory, as {@code " (pid 12)"}; empty if there
-   * is none.
+   * Identifies the process whose workspace is in the directory, as {@code " (pid 12)"}. Returns an
+   * empty string unless there is exactly one workspace.
    */
   static String owner(PosixDirectory directory) throws IOException {
-    for (String name : directory.list()) {
-      Matcher matcher = NAME.matcher(name);
-      if (matcher.matches()) {
-        return " (pid " + matcher.group(1) + ")";
-      }
+    List<Matcher> found =
+        directory.list().stream().map(NAME::matcher).filter(Matcher::matches).toList();
+    return found.size() == 1 ? " (pid " + found.getFirst().group(1) + ")" : "";
+  }
+
+  /** Returns whether a running process has a workspace in the directory. */
+  static boolean anyInUse(PosixDirectory directory) throws IOException {
+    return directory.list().stream()
+        .anyMatch(name -> NAME.matcher(name).matches() && isLocked(directory, name));
+  }
+
+  private static boolean isLocked(PosixDirectory directory, String name) {
+    try (PosixDirectory workspace = directory.openDirectory(name)) {
+      return !workspace.tryLock();
+    } catch (PosixException unreadable) {
+      // The attempt to remove it reports the error.
+      return false;
     }
-    return "";
   }
 
   /**
@@ -62,9 +73,8 @@ final class Leftovers {
         .sorted()
         .map(name ->
             name
-                + " is of another run, which may have been killed: this file system has no"
-                + " locks that would show it; remove it if no etcd-probe runs in this"
-                + " directory")
+                + " may be left over from a killed run. This file system has no locks, so remove it"
+                + " yourself if no etcd-probe is running here.")
         .toList();
   }
 
@@ -85,15 +95,15 @@ final class Leftovers {
       left.addAll(WorkDirectory.removeOurs(leftover));
       if (!left.isEmpty()) {
         return name
-            + ", left by a killed run, is not removed, as it also holds other files: "
+            + ", left by a killed run, was not removed, because it contains other files: "
             + String.join(", ", left);
       }
       directory.removeDirectory(name);
-      return "removed " + name + ", which a killed run had left";
+      return "removed " + name + ", left by a killed run";
     } catch (PosixException failed) {
-      return "could not remove " + name + ", which a killed run had left: " + failed.text();
+      return "could not remove " + name + ", left by a killed run: " + failed.text();
     } catch (IOException failed) {
-      return "could not remove " + name + ", which a killed run had left: " + failed.getMessage();
+      return "could not remove " + name + ", left by a killed run: " + failed.getMessage();
     }
   }
 }

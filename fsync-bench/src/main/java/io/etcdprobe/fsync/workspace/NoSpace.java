@@ -22,13 +22,13 @@ public final class NoSpace {
    */
   public static String ranOut(@Nullable Volume volume, String after) {
     String other = other(volume);
-    return other == null ? "ran out of space" + after + "; free some" : other;
+    return other == null ? "ran out of space" + after + ". Free some space" : other;
   }
 
   /** The same for a directory in which nothing can be made. */
   static String left(@Nullable Volume volume) {
     String other = other(volume);
-    return other == null ? "has no space left; free some" : other;
+    return other == null ? "has no space left. Free some space" : other;
   }
 
   private static @Nullable String other(@Nullable Volume volume) {
@@ -36,13 +36,13 @@ public final class NoSpace {
       return null;
     }
     if (volume.inodes() > 0 && volume.freeInodes() == 0) {
-      return "has no free inodes (df -i), though %d MiB are free; remove files"
+      return "has no free inodes (df -i), though %d MiB are free. Remove some files"
           .formatted(volume.freeBytes() >> 20);
     }
     return volume.freeBytes() < MUCH_BYTES
         ? null
-        : ("reports no space, though %d MiB are free: what is under the file system may be full (a"
-                + " thin pool, a sparse image), or its metadata (btrfs); free some there")
+        : ("reports no space, though %d MiB are free, so a thin pool, a sparse image or btrfs"
+                + " metadata may be full. Free some space there")
             .formatted(volume.freeBytes() >> 20);
   }
 }

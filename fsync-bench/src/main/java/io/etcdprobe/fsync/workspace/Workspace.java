@@ -54,26 +54,40 @@ public final class Workspace implements AutoCloseable {
    *     or measured by another run
    */
   public static Workspace open(Path directory) throws ProbeException {
-    return open(directory, true, Set.of());
+    return open(directory, true, Set.of(), false);
   }
 
   /**
-   * The same, for a caller that has had a workspace there before.
+   * Makes a workspace for the sidecar's disk probe. The probe writes little and never ends, so it
+   * lets {@link #open} use the same directory. A second probe is refused.
    *
    * @param follow whether the directory may be a symbolic link. It may not if it was none before,
    *     as it was then replaced
    * @param spared names of workspaces that stay, because {@link #removeFiles} found files in them
    *     that are not ours
    */
-  public static Workspace open(Path directory, boolean follow, Set<String> spared)
+  public static Workspace openShared(Path directory, boolean follow, Set<String> spared)
+      throws ProbeException {
+    return open(directory, follow, spared, true);
+  }
+
+  private static Workspace open(Path directory, boolean follow, Set<String> spared, boolean shared)
       throws ProbeException {
     PosixDirectory parent = openParent(directory, follow);
     try {
       EtcdDirectory.refuse(directory, parent);
-      List<String> notices = new ArrayList<>();
-      notices.addAll(
-          lock(directory, parent) ? Leftovers.remove(parent, spared) : Leftovers.undecided(parent));
-      return create(directory, parent, notices);
+      if (!lock(directory, parent)) {
+        return create(directory, parent, Leftovers.undecided(parent));
+      }
+      if (shared && Leftovers.anyInUse(parent)) {
+        throw inUse(directory, parent);
+      }
+      Workspace created = create(directory, parent, Leftovers.remove(parent, spared));
+      if (shared) {
+        // The lock on the workspace itself keeps other runs from removing it as a leftover.
+        parent.unlock();
+      }
+      return created;
     } catch (ProbeException | RuntimeException failed) {
       parent.close();
       throw failed;
@@ -133,25 +147,23 @@ public final class Workspace implements AutoCloseable {
   private static String cannotWrite(Path path, PosixDirectory open, PosixException failed) {
     return switch (failed.errno()) {
       case EACCES, EPERM ->
-          path + " is not writable by this user; give a directory that is, or run as its owner";
+          path + " is not writable by this user. Run with sudo, or use another directory.";
       case EROFS ->
           new TargetInspector().isReadOnlyAfterError(open.stablePath())
               ? path
-                  + " is on a file system that the kernel has made read-only, as it does after an"
-                  + " error of the disk: etcd could not write here; see dmesg, and check the file"
-                  + " system before it is mounted read-write again"
+                  + " is on a file system that the kernel has made read-only after a disk error."
+                  + " Check dmesg, and run fsck before you remount it."
               : path
-                  + " is on a read-only file system; remount it read-write or give another"
-                  + " directory";
+                  + " is on a read-only file system. Remount it read-write, or use another"
+                  + " directory.";
       case EIO, ENODEV, EUCLEAN ->
           path
-              + " takes no new directory: "
+              + " is not writable: "
               + failed.text()
-              + "; etcd could not write here either: see dmesg, then check the file system and the"
-              + " disk";
-      case ENOSPC -> path + " " + NoSpace.left(volume(open)) + " or give another directory";
+              + ". Check dmesg, the file system and the disk.";
+      case ENOSPC -> path + " " + NoSpace.left(volume(open)) + ", or use another directory.";
       case EDQUOT ->
-          "the disk quota in " + path + " is exhausted; free some space or give another directory";
+          "the disk quota in " + path + " is exhausted. Free some space, or use another directory.";
       default -> "cannot create a directory in " + path + ": " + failed.text();
     };
   }
@@ -174,12 +186,12 @@ public final class Workspace implements AutoCloseable {
             case ENOENT ->
                 directory
                     + (link ? " is a symbolic link to nothing" : " does not exist")
-                    + "; create it or give the directory etcd will use";
+                    + ". Create it, or pass the directory that etcd will use.";
             case ENOTDIR, ELOOP ->
                 link && !follow
-                    ? directory + " was replaced by a symbolic link; put the directory back"
-                    : directory + " is not a directory; give the directory etcd will use";
-            case EACCES -> directory + " is not readable by this user; run as its owner";
+                    ? directory + " was replaced by a symbolic link. Restore the directory."
+                    : directory + " is not a directory. Pass the directory that etcd will use.";
+            case EACCES -> directory + " is not readable by this user. Run with sudo.";
             default -> "cannot open " + directory + ": " + failed.text();
           },
           failed);
@@ -199,12 +211,16 @@ public final class Workspace implements AutoCloseable {
     } catch (PosixException noLocks) {
       return false;
     }
-    throw new ProbeException(
+    throw inUse(directory, parent);
+  }
+
+  private static ProbeException inUse(Path directory, PosixDirectory parent) throws IOException {
+    return new ProbeException(
         "another etcd-probe"
             + Leftovers.owner(parent)
             + " is measuring in "
             + directory
-            + "; two runs would disturb each other: wait for it or stop it");
+            + ". Wait until it ends, or stop it.");
   }
 
   /** Messages for the user from the opening of the workspace. */
@@ -317,7 +333,7 @@ public final class Workspace implements AutoCloseable {
 
   private String foreign(List<String> left) {
     return path.resolve(name)
-        + " is not removed, as it contains other files: "
+        + " was not removed, because it contains other files: "
         + String.join(", ", left);
   }
 

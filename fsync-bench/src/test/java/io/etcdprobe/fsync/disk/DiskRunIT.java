@@ -203,8 +203,9 @@ class DiskRunIT {
         }
 
         assertThat(report.warnings())
-            .anySatisfy(warning -> assertThat(warning.text()).contains("others filled the volume"));
-        assertThat(report.verdict().status()).isNotEqualTo(Status.PASS);
+            .anySatisfy(warning ->
+                assertThat(warning.text()).contains("other processes filled the volume"));
+        assertThat(report.verdict().status()).isNotEqualTo(Status.OK);
         assertThat(report.latency().get(Phase.WAL_FSYNC).count()).isPositive();
         assertThat(left).containsExactly(others);
       }
@@ -250,7 +251,7 @@ class DiskRunIT {
               .findFirst()
               .orElseThrow();
 
-      assertThat(writes.status()).as(writes.text()).isEqualTo(Status.WARN);
+      assertThat(writes.status()).as(writes.text()).isEqualTo(Status.WARNING);
     }
   }
 

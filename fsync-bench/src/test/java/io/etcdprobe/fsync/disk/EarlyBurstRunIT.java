@@ -67,7 +67,7 @@ class EarlyBurstRunIT {
               });
     }
 
-    assertThat(report.verdict().status()).as(report.verdict().summary()).isEqualTo(Status.PASS);
+    assertThat(report.verdict().status()).as(report.verdict().summary()).isEqualTo(Status.OK);
     assertThat(report.latency(Phase.BACKEND_COMMIT).count()).isBetween(40L, EarlyEnd.FEWEST / 2L);
     assertThat(report.backToBack()).isNotNull();
     assertThat(report.latency(Phase.SEGMENT_CUT).count()).isEqualTo(1);

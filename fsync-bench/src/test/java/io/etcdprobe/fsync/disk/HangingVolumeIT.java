@@ -44,8 +44,9 @@ class HangingVolumeIT {
       }
 
       assertThat(seconds).as("it does not wait for the disk").isLessThan(8);
-      assertThat(report.verdict().status()).isEqualTo(Status.FAIL);
-      assertThat(report.verdict().reasons().toString()).contains("a leader loses its leadership");
+      assertThat(report.verdict().status()).isEqualTo(Status.CRITICAL);
+      assertThat(report.verdict().reasons().toString())
+          .contains("long enough to trigger an election");
     }
   }
 
@@ -63,9 +64,9 @@ class HangingVolumeIT {
         }
       }
 
-      assertThat(report.verdict().status()).isEqualTo(Status.FAIL);
+      assertThat(report.verdict().status()).isEqualTo(Status.CRITICAL);
       assertThat(report.verdict().summary())
-          .contains("in WAL segment cut: ", "a leader loses its leadership");
+          .contains("in WAL segment cut: ", "long enough to trigger an election");
     }
   }
 

@@ -88,8 +88,8 @@ class MeasuredRunTest {
           new ReportBuilder(options, "test", TARGET, List.of(), measurement, noise)
               .build(workload, null, null)
               .verdict();
-      assertThat(verdict.status()).isEqualTo(Status.FAIL);
-      assertThat(verdict.summary()).contains("in bbolt commit: beyond (E-1)H");
+      assertThat(verdict.status()).isEqualTo(Status.CRITICAL);
+      assertThat(verdict.summary()).contains("long enough to trigger an election");
     } finally {
       disk.released.countDown();
     }

@@ -45,7 +45,8 @@ class SpaceCheckTest {
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(usual, volume(10_000, 560)))
         .isInstanceOf(ProbeException.class)
         .hasMessage(
-            "/d has 560 MiB free, the run needs 122 MiB and leaves 500 MiB to etcd; free 63 MiB");
+            "/d has 560 MiB free, but the run needs 122 MiB and leaves 500 MiB for etcd. Free 63"
+                + " MiB");
   }
 
   @Test
@@ -57,9 +58,9 @@ class SpaceCheckTest {
   @Test
   void shouldAdviseAShorterRunOnlyWhereThatHelps() {
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(options(150, 3600), volume(10_000, 700)))
-        .hasMessageEndingWith(" MiB or give --duration 50s");
+        .hasMessageEndingWith(" MiB or use --duration 50s");
     assertThatThrownBy(() -> SpaceCheck.segmentBytes(options(150, 3600), volume(230, 92)))
-        .hasMessageEndingWith(" to etcd; take a larger volume; etcd needs one, too");
+        .hasMessageEndingWith(" for etcd. Use a larger volume");
   }
 
   @ParameterizedTest

@@ -433,7 +433,7 @@ class DiskProbeIT {
       DiskProbeReport hanging =
           awaitReport(probe, report -> report.underWayNanos() > Duration.ofMillis(500).toNanos());
       assertThat(hanging.state()).isEqualTo(ProbeState.BACKING_OFF);
-      assertThat(hanging.reason()).startsWith("the disk has not answered for");
+      assertThat(hanging.reason()).startsWith("the disk has not responded for");
       assertThat(probe.report().underWayNanos()).isGreaterThan(hanging.underWayNanos());
       assertThat(probe.report().skipped()).isPositive();
       volume.thaw();

@@ -109,7 +109,7 @@ class DiskSamplerTest {
     assertThat(report.state()).isEqualTo(ProbeState.BACKING_OFF);
     assertThat(report.reason())
         .startsWith("fdatasync of the WAL took 300ms at 2026-01-01T00:00:0")
-        .endsWith("one sample every 2s until it is quick again");
+        .endsWith("one sample every 2s until it is fast again");
     assertThat(report.lastStalls())
         .singleElement()
         .satisfies(stall -> {
@@ -145,7 +145,7 @@ class DiskSamplerTest {
         .singleElement()
         .satisfies(hanging -> {
           assertThat(hanging.state()).isEqualTo(ProbeState.BACKING_OFF);
-          assertThat(hanging.reason()).isEqualTo("the disk has not answered for 30s");
+          assertThat(hanging.reason()).isEqualTo("the disk has not responded for 30s");
           assertThat(hanging.underWayNanos()).isBetween(30 * SECOND, 31 * SECOND);
           assertThat(hanging.samples()).isEqualTo(3);
           assertThat(hanging.skipped()).isBetween(28L, 30L);

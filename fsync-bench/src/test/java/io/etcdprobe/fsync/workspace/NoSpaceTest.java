@@ -17,13 +17,13 @@ class NoSpaceTest {
     Volume withoutLimit = new Volume(GIBIBYTE, 4096, 0, 0, false);
 
     assertThat(NoSpace.ranOut(full, " after 7 writes"))
-        .isEqualTo("ran out of space after 7 writes; free some");
-    assertThat(NoSpace.ranOut(withoutLimit, "")).isEqualTo("ran out of space; free some");
-    assertThat(NoSpace.ranOut(null, "")).isEqualTo("ran out of space; free some");
-    assertThat(NoSpace.left(full)).isEqualTo("has no space left; free some");
+        .isEqualTo("ran out of space after 7 writes. Free some space");
+    assertThat(NoSpace.ranOut(withoutLimit, "")).isEqualTo("ran out of space. Free some space");
+    assertThat(NoSpace.ranOut(null, "")).isEqualTo("ran out of space. Free some space");
+    assertThat(NoSpace.left(full)).isEqualTo("has no space left. Free some space");
     assertThat(NoSpace.left(withoutInodes))
-        .isEqualTo("has no free inodes (df -i), though 512 MiB are free; remove files");
+        .isEqualTo("has no free inodes (df -i), though 512 MiB are free. Remove some files");
     assertThat(NoSpace.ranOut(thin, ""))
-        .startsWith("reports no space, though 512 MiB are free: what is under the file system");
+        .startsWith("reports no space, though 512 MiB are free, so a thin pool");
   }
 }

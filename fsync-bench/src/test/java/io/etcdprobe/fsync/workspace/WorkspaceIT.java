@@ -28,7 +28,7 @@ class WorkspaceIT {
       Files.writeString(trigger, "a test");
 
       assertThat(refusal(volume.path()))
-          .contains("the kernel has made read-only, as it does after an error of the disk")
+          .contains("the kernel has made read-only after a disk error")
           .doesNotContain("remount it");
     }
   }

@@ -41,12 +41,13 @@ class WorkspaceTest {
         Files.createSymbolicLink(directory.resolve("dangling"), directory.resolve("gone"));
 
     assertThat(refusal(directory.resolve("missing")))
-        .endsWith("missing does not exist; create it or give the directory etcd will use");
-    assertThat(refusal(file)).endsWith("file is not a directory; give the directory etcd will use");
+        .endsWith("missing does not exist. Create it, or pass the directory that etcd will use.");
+    assertThat(refusal(file))
+        .endsWith("file is not a directory. Pass the directory that etcd will use.");
     assertThat(refusal(dangling))
         .endsWith(
-            "dangling is a symbolic link to nothing; create it or give the directory etcd will"
-                + " use");
+            "dangling is a symbolic link to nothing. Create it, or pass the directory that etcd"
+                + " will use.");
     assertThat(refusal(Path.of("/proc"))).contains("/proc");
     assertThat(Files.list(directory)).hasSize(2);
   }
@@ -117,10 +118,22 @@ class WorkspaceTest {
                   + ProcessHandle.current().pid()
                   + ") is measuring in "
                   + directory
-                  + "; two runs would disturb each other: wait for it or stop it");
+                  + ". Wait until it ends, or stop it.");
       assertThat(directory.resolve(first.name())).exists();
     }
     Workspace.open(directory).close();
+  }
+
+  @Test
+  void allowsOneRunBesideTheSidecarsProbe() throws Exception {
+    try (Workspace probe = Workspace.openShared(directory, true, Set.of())) {
+      try (Workspace run = Workspace.open(directory)) {
+        assertThat(run.notices()).isEmpty();
+        assertThat(refusal(directory)).startsWith("another etcd-probe is measuring in ");
+      }
+      assertThat(directory.resolve(probe.name())).exists();
+    }
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
@@ -133,7 +146,7 @@ class WorkspaceTest {
 
     try (Workspace workspace = Workspace.open(directory)) {
       assertThat(workspace.notices())
-          .containsExactly("removed .etcd-probe-4711-0badcafe, which a killed run had left");
+          .containsExactly("removed .etcd-probe-4711-0badcafe, left by a killed run");
     }
     assertThat(directory).isEmptyDirectory();
   }
@@ -149,7 +162,7 @@ class WorkspaceTest {
     try (Workspace workspace = Workspace.open(directory)) {
       assertThat(workspace.notices()).hasSize(1);
       assertThat(workspace.notices().getFirst())
-          .contains("is not removed, as it also holds other files: thesis.txt");
+          .contains("was not removed, because it contains other files: thesis.txt");
     }
     assertThat(left.resolve("wal/thesis.txt")).hasContent("years of work");
     assertThat(elsewhere).hasContent("untouched");
@@ -202,7 +215,7 @@ class WorkspaceTest {
     assertThat(workspace.holdsForeign()).isTrue();
     assertThat(home.resolve("wal/0.tmp")).hasContent("precious");
     assertThat(home.resolve("wal/new.tmp")).doesNotExist();
-    Workspace.open(directory, true, Set.of(workspace.name())).close();
+    Workspace.openShared(directory, true, Set.of(workspace.name())).close();
     assertThat(home.resolve("wal/0.tmp")).hasContent("precious");
   }
 
@@ -233,7 +246,7 @@ class WorkspaceTest {
     Path foreign = Files.writeString(directory.resolve(workspace.name()).resolve("note"), "mine");
 
     assertThat(workspace.removeFiles())
-        .endsWith("is not removed, as it contains other files: note");
+        .endsWith("was not removed, because it contains other files: note");
     assertThat(foreign).hasContent("mine");
     workspace.close();
   }

@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.compare;
 
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultFile;
-import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.disk.DiskReport;
@@ -65,14 +65,13 @@ public final class CompareCommand extends ProbeCommand {
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
-  @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
-  private boolean noColor;
+  @Mixin private final Display display = new Display();
 
   @Override
   public Integer call() throws Exception {
     Comparison comparison = comparison();
     format.print(
-        out -> CompareText.render(comparison, Screen.style(noColor), out),
+        out -> CompareText.render(comparison, display.style(), out),
         out -> DocumentType.COMPARE.write(comparison, out));
     return failure == null ? ExitStatus.OK : ExitStatus.of(comparison.notWorse());
   }

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.disk;
 
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Format;
@@ -160,8 +161,7 @@ public final class DiskCommand extends ProbeCommand {
 
   @Mixin private final DiskFiles files = new DiskFiles();
 
-  @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
-  private boolean noColor;
+  @Mixin private final Display display = new Display();
 
   @Override
   public Integer call() throws Exception {
@@ -172,7 +172,7 @@ public final class DiskCommand extends ProbeCommand {
     Stop stop = new Stop();
     try (Deadline deadline =
             Deadline.start(format.get(), stop::request, () -> stop.known(options));
-        DiskOutput output = DiskOutput.open(format.get(), files, noColor)) {
+        DiskOutput output = DiskOutput.open(format.get(), files, display.style())) {
       StopSignals.handle(stop::request, () -> output.interrupted(stop.removeFiles()));
       try (DiskRun run = stop.follow(DiskRun.open(options, Version.number()))) {
         output.before(run);

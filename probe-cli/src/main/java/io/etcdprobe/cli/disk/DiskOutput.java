@@ -2,7 +2,6 @@ package io.etcdprobe.cli.disk;
 
 import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.OutputAudience;
-import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.disk.Burst;
@@ -45,13 +44,13 @@ final class DiskOutput implements AutoCloseable {
    * @param files closed together with this object
    * @throws UsageException if a file cannot be created; then no file is left
    */
-  static DiskOutput open(Format format, DiskFiles files, boolean noColor)
+  static DiskOutput open(Format format, DiskFiles files, Style style)
       throws UsageException, IOException {
     files.create();
-    return new DiskOutput(format, Screen.style(noColor), files);
+    return new DiskOutput(format, style, files);
   }
 
-  /** Prints what will be done, and to which target. */
+  /** Prints notices and, with {@code -v}, the plan. Both go to standard error. */
   void before(DiskRun run) throws IOException {
     DiskOptions options = run.options();
     DiskPlan plan =
@@ -65,10 +64,10 @@ final class DiskOutput implements AutoCloseable {
             options.full(),
             options.burst() ? Burst.mostNanos(options.durationNanos()) : 0,
             options.like());
-    if (format == Format.text) {
-      DiskHeader.render(run.target(), run.warnings(), run.notices(), plan, style, out);
-      out.flush();
-    } else if (!new OutputAudience(format).monitors()) {
+    if (style.verbose() && format == Format.text) {
+      DiskHeader.render(run.target().path(), plan, style, err);
+    }
+    if (!new OutputAudience(format).monitors()) {
       // A monitoring system would take the notice for the result.
       run.notices().forEach(notice -> err.println("etcd-probe: " + notice));
     }

@@ -1,7 +1,6 @@
 package io.etcdprobe.cli.preflight;
 
 import io.etcdprobe.cli.common.Format;
-import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.preflight.PairReport;
@@ -36,9 +35,9 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
   private int done;
   private volatile boolean stopped;
 
-  PreflightOutput(Format format, boolean noColor, Preflight preflight, int planned) {
+  PreflightOutput(Format format, Style style, Preflight preflight, int planned) {
     this.format = format;
-    this.style = Screen.style(noColor);
+    this.style = style;
     this.preflight = preflight;
     this.planned = planned;
   }
@@ -71,7 +70,8 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
     List<PairReport> judged = preflight.judge(from.name(), to.name(), paths);
     pairs.addAll(judged);
     clear();
-    if (format == Format.text) {
+    // A terminal has the live line, so that the verdict is the first line that stays.
+    if (format == Format.text && (!live || style.verbose())) {
       for (PairReport pair : judged) {
         err.println(
             OneLine.of(
@@ -84,11 +84,11 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
   private static String summary(PairReport pair) {
     String names =
         pair.checks().stream()
-            .filter(check -> check.counted() != Status.PASS)
+            .filter(check -> check.counted() != Status.OK)
             .map(PathCheck::name)
             .map(PathCheck.Name::key)
             .collect(Collectors.joining(", "));
-    return pair.status().key() + (names.isEmpty() ? "" : " (" + names + ")");
+    return pair.status().name() + (names.isEmpty() ? "" : " (" + names + ")");
   }
 
   /** What was judged so far. */

@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.preflight;
 
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.Format;
@@ -145,8 +146,7 @@ final class PreflightRun extends ProbeCommand {
       description = "also save the result as JSON in a new file")
   private @Nullable Path output;
 
-  @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
-  private boolean noColor;
+  @Mixin private final Display display = new Display();
 
   @Override
   public Integer call() throws Exception {
@@ -169,7 +169,7 @@ final class PreflightRun extends ProbeCommand {
     Instant start = Instant.now();
     try (OutputFile file = output == null ? null : OutputFile.create("--output", output);
         PreflightOutput output =
-            new PreflightOutput(format.get(), noColor, preflight, options.pairs())) {
+            new PreflightOutput(format.get(), display.style(), preflight, options.pairs())) {
       StopSignals.handle(
           () -> {
             output.stop();

@@ -52,7 +52,7 @@ class CompareTest {
   void shouldPreferADiskToMemoryAndTellAScript() throws Exception {
     Result worse = compare("--fail-if=worse", disk.toString(), memory.toString());
     assertThat(worse.text())
-        .contains("disk.json is better than memory.json: memory.json can lose what etcd confirmed")
+        .contains("disk.json is better than memory.json: memory.json can lose data")
         .contains("tmpfs");
     assertThat(worse.status()).isEqualTo(2);
 
@@ -66,7 +66,9 @@ class CompareTest {
 
     Result result = compare("--fail-if=worse", disk.toString(), again.toString());
 
-    assertThat(result.text()).contains("the runs are too short to show much");
+    assertThat(result.text())
+        .startsWith("can't tell which disk is better")
+        .contains("etcd-probe disk --full");
     assertThat(result.status()).isEqualTo(3);
   }
 
@@ -83,13 +85,13 @@ class CompareTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "/workload|rate_per_second|null|were measured with --rate 150 and max; measure both alike",
-        "/workload|size_bytes|9000|with --size 2300 and 9000; measure both alike",
-        "/workload|pattern|\"fio\"|with --pattern etcd and fio; measure both alike",
+        "/workload|rate_per_second|null|were measured with --rate 150 and max. Measure both",
+        "/workload|size_bytes|9000|with --size 2300 and 9000. Measure both",
+        "/workload|pattern|\"fio\"|with --pattern etcd and fio. Measure both",
         "/|schema|\"etcd-probe/disk/v2\"|a later etcd-probe wrote it",
         "/|schema|\"etcd-probe/watch/v1\"|it is no result of etcd-probe disk",
-        "/workload|measured_ns|0|other.json has no samples, so there is nothing to compare",
-        "/tool|name|\"x\"|disk.json and other.json are the same run; give the results of different",
+        "/workload|measured_ns|0|other.json has no samples. Run etcd-probe disk again.",
+        "/tool|name|\"x\"|disk.json and other.json are the same run. Pass the results of different",
       })
   void shouldSayInOneLineWhyRunsCannotBeCompared(
       String object, String key, String value, String line) throws Exception {
@@ -120,12 +122,13 @@ class CompareTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "/workload|interrupted|true|other.json was ended by a signal after",
+        "/workload|interrupted|true|other.json was interrupted after",
         "/workload/timing|heartbeat_ns|200000000|so their stalls are not compared",
         "/workload|rate_per_second|190|disk.json was measured with a --rate of 150, other.json with"
-            + " 190: part of the difference may be the load's",
-        "/target|file_system|\"xfs2\"|other.json with xfs2: part of the difference may be the file",
-        "/target|mount_options|[\"x\"]|other.json with x: part of the difference may be theirs",
+            + " 190, so part of the difference may come from the load",
+        "/target|file_system|\"xfs2\"|other.json with xfs2, so part of the difference may come"
+            + " from",
+        "/target|mount_options|[\"x\"]|other.json with x, so part of the difference may come from",
       })
   void shouldSayWhatElseDiffers(String object, String key, String value, String note)
       throws Exception {

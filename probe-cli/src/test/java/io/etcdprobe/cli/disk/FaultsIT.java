@@ -53,7 +53,7 @@ class FaultsIT {
     probe.signal(signal);
     Result result = probe.await();
 
-    assertThat(result.out().lines().toList().getLast()).endsWith("interrupted");
+    assertThat(result.text()).containsPattern("Measured .*, interrupted");
     assertThat(result.status()).isIn(0, 1, 2, 3);
     assertThat(result.err()).isEmpty();
     assertThat(directory).isEmptyDirectory();
@@ -95,7 +95,7 @@ class FaultsIT {
                 directory.toString())
             .await();
 
-    assertThat(result.text()).contains("FAIL: ");
+    assertThat(result.text()).startsWith("CRITICAL ");
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.err())
         .isEqualTo("etcd-probe: --output: cannot write " + report + ": No space left on device\n");
@@ -114,8 +114,7 @@ class FaultsIT {
 
     Result next = ProbeProcess.inside("disk", "--count=5", "--warmup=0s", directory.toString());
 
-    assertThat(next.text())
-        .contains("found", "removed .etcd-probe-", "which a killed run had left");
+    assertThat(next.err()).contains("removed .etcd-probe-", "left by a killed run");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -191,7 +190,8 @@ class FaultsIT {
   @Test
   void shouldRefuseAFileSystemThatItWouldFill() throws Exception {
     mountTmpfs("size=100m");
-    oneLine(ProbeProcess.inside("disk", directory.toString()), "has 100 MiB free, the run needs");
+    oneLine(
+        ProbeProcess.inside("disk", directory.toString()), "has 100 MiB free, but the run needs");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -258,7 +258,7 @@ class FaultsIT {
             .await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(1);
-    assertThat(result.text()).contains("tmpfs is memory: etcd's data would be gone after a reboot");
+    assertThat(result.text()).contains("tmpfs is in memory, so a reboot erases etcd's data");
     assertThat(result.out()).as("nothing for a terminal in a pipe").doesNotContain("\u001b", "\r");
   }
 
@@ -283,10 +283,10 @@ class FaultsIT {
     assertThat(printed).isEqualTo(new ObjectMapper().readTree(report.toFile()));
     assertThat(printed.at("/latency/wal_fsync/count").asInt()).isEqualTo(23);
     // 23 samples pass nothing. A disk that is busy with others may stall in them.
-    assertThat(printed.at("/verdict/status").asText()).isIn("inconclusive", "warn", "fail");
+    assertThat(printed.at("/verdict/status").asText()).isIn("unknown", "warning", "critical");
     assertThat(result.status())
         .isEqualTo(
-            Map.of("inconclusive", 3, "warn", 1, "fail", 2)
+            Map.of("unknown", 3, "warning", 1, "critical", 2)
                 .get(printed.at("/verdict/status").asText()));
     assertThat(result.err()).isEmpty();
     assertThat(Files.readString(log)).contains("Tag=wal_fsync,");

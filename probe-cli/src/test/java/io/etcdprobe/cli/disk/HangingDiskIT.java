@@ -36,15 +36,17 @@ class HangingDiskIT {
     Result result = probe.await();
 
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(2);
-    assertThat(result.text()).contains("FAIL: ", "a leader loses its leadership");
+    assertThat(result.text())
+        .startsWith("CRITICAL ")
+        .contains("long enough to trigger an election");
     // strace has something to say, too.
     assertThat(result.errLines())
         .filteredOn(line -> line.startsWith("etcd-probe: "))
         .containsExactly(
             "etcd-probe: "
                 + workspace
-                + " is left, because the disk has not removed it in 5s; the next run there removes"
-                + " it");
+                + " is left behind, because removing it timed out after 5s. The next run removes"
+                + " it.");
   }
 
   @Concurrent

@@ -36,7 +36,8 @@ class InjectedFaultsIT {
 
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.text())
-        .contains("FAIL: fdatasync failed with EIO (input/output error): etcd ends itself");
+        .startsWith("CRITICAL fdatasync failed with EIO (input/output error)")
+        .contains("Replace the disk");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -62,7 +63,7 @@ class InjectedFaultsIT {
         strace("fdatasync:error=EIO", "--output=" + report, directory.toString()).await();
 
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(2);
-    assertThat(result.text()).contains("FAIL: fdatasync failed with EIO (input/output error)");
+    assertThat(result.text()).startsWith("CRITICAL fdatasync failed with EIO (input/output error)");
     assertThat(result.err()).isEmpty();
     assertThat(Instant.parse(new ObjectMapper().readTree(report.toFile()).at("/start").asText()))
         .isAfter(before);
@@ -72,15 +73,21 @@ class InjectedFaultsIT {
   @ResourceLock(Concurrent.MACHINE)
   @Test
   void shouldWarnOfAStallAndNameItsMeaning() throws Exception {
-    Result result = strace("fdatasync:delay_exit=300000:when=100").await();
+    Result result =
+        strace(
+                "fdatasync:delay_exit=300000:when=100",
+                "-v",
+                "--duration=6s",
+                "--warmup=500ms",
+                directory.toString())
+            .await();
 
     // Four threads write, and each stalls once. A disk that is busy with others adds stalls of its
     // own, and may fail for them.
     assertThat(result.text())
-        .containsPattern(
-            "(?s)stalls over 100ms: \\d+(.* 3\\d\\d ms in .*, the disk's, beyond 2H){4}");
-    assertThat(result.text()).contains("a leader's heartbeats are late");
-    assertThat(result.status()).isEqualTo(result.text().contains(" FAIL: ") ? 2 : 1);
+        .containsPattern("(?s)Stalls over 100ms: \\d+(.* 3\\d\\dms in .*, caused by the disk){4}");
+    assertThat(result.text()).contains("long enough to delay heartbeats");
+    assertThat(result.status()).isEqualTo(result.text().startsWith("CRITICAL ") ? 2 : 1);
   }
 
   @ResourceLock(Concurrent.MACHINE)
@@ -96,8 +103,7 @@ class InjectedFaultsIT {
             .await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
-    assertThat(result.text())
-        .contains("within the heartbeat interval of 2s, but beyond the limit of 200ms");
+    assertThat(result.text()).contains(", over the limit of 20ms");
   }
 
   @ResourceLock(Concurrent.MACHINE)
@@ -106,10 +112,10 @@ class InjectedFaultsIT {
     Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
 
     assertThat(result.status()).isEqualTo(2);
-    // 44 % for 1.2 s; a disk that is busy with others adds to each stall.
+    assertThat(result.text()).contains("long enough to trigger an election");
     assertThat(result.text())
-        .containsPattern("a leader can lose its leadership \\([4-9]\\d % with three members\\)");
-    assertThat(result.text()).contains(" lost leaderships", "advice --heartbeat-interval=");
+        .containsSubsequence("Replace this disk", "--heartbeat-interval=")
+        .doesNotContain("per day");
   }
 
   @Concurrent
@@ -118,7 +124,9 @@ class InjectedFaultsIT {
     Result result = strace("fdatasync:delay_enter=200000").await();
 
     assertThat(result.status()).as(result.out()).isEqualTo(2);
-    assertThat(result.text()).contains("beyond 50ms", "; certain after ");
+    assertThat(result.text())
+        .startsWith("CRITICAL disk is too slow for etcd: ")
+        .containsPattern(" for [0-5](\\.\\d+)?s ");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -139,9 +147,9 @@ class InjectedFaultsIT {
         strace("flock:error=ENOLCK", "--duration=1s", "--warmup=0s", directory.toString()).await();
 
     assertThat(result.err()).doesNotContain("cannot ");
-    assertThat(result.text())
-        .contains(
-            "fdatasync", ".etcd-probe-4711-0badcafe is of another run, which may have been killed");
+    assertThat(result.text()).contains("Measured ");
+    assertThat(result.err())
+        .contains(".etcd-probe-4711-0badcafe may be left over from a killed run");
     assertThat(Files.list(directory)).containsExactly(other);
   }
 
@@ -183,8 +191,8 @@ class InjectedFaultsIT {
       Result result = probe.await();
       assertThat(result.status()).as(result.out() + result.err()).isEqualTo(2);
       assertThat(result.text())
-          .containsPattern("FAIL: (one stall of|\\d+ stalls, the longest)")
-          .contains("a leader loses its leadership");
+          .startsWith("CRITICAL ")
+          .contains("long enough to trigger an election");
     }
     assertThat(directory).isEmptyDirectory();
     assertThat(other).isEmptyDirectory();
@@ -210,7 +218,7 @@ class InjectedFaultsIT {
   void shouldSayThatAFileSystemIsDamaged() throws Exception {
     FaultsIT.oneLine(
         strace("mkdirat:error=EUCLEAN").await(),
-        directory + " takes no new directory: the file system is damaged; etcd could not write");
+        directory + " is not writable: the file system is damaged. Check dmesg");
   }
 
   /**

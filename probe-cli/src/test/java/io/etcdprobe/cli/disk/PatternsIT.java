@@ -60,6 +60,7 @@ class PatternsIT {
                     scratch,
                     strace(ourTrace),
                     "disk",
+                    "-v",
                     "--pattern=fio",
                     "--warmup=0s",
                     memory.toString())
@@ -80,10 +81,11 @@ class PatternsIT {
   @Test
   void shouldMeasureTheRecipesWholeFileUnlessAWarmupIsAskedFor() throws Exception {
     Result result =
-        ProbeProcess.run(scratch, "disk", "--pattern=fio", "--size=64k", directory.toString());
+        ProbeProcess.run(
+            scratch, "disk", "-v", "--pattern=fio", "--size=64k", directory.toString());
 
     // 22 MiB are 352 writes of 64 KiB.
-    assertThat(result.text()).contains(" fdatasync 352 ");
+    assertThat(result.text()).contains(" fsync 352 ");
   }
 
   @Test

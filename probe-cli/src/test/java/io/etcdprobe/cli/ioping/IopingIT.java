@@ -89,12 +89,12 @@ class IopingIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "-c 50 -i 0 -C --verdict --threshold 10s|0|PASS: none of 50 requests took over 10 s; up to"
-            + " 5.93 % of all may still (95 % sure)",
-        "-c 9 -i 0 --verdict --threshold 1ns|2|FAIL: 8 of 9 requests took over 1 ns",
-        "-c 9 -i 0 -a 9 --verdict --threshold 1ns|1|WARN: only the first of 9 requests took over 1"
-            + " ns",
-        "-c 1 -i 0 --verdict --threshold 10s|3|INCONCLUSIVE: no request was made that counts"
+        "-c 50 -i 0 -C --verdict --threshold 10s|0|OK none of 50 requests took over 10s; up to"
+            + " 5.93% could still be slower",
+        "-c 9 -i 0 --verdict --threshold 1ns|2|CRITICAL 8 of 9 requests took over 1ns",
+        "-c 9 -i 0 -a 9 --verdict --threshold 1ns|1|WARNING only the first of 9 requests took over"
+            + " 1ns",
+        "-c 1 -i 0 --verdict --threshold 10s|3|UNKNOWN no request was measured"
       })
   void shouldJudgeByTheSlowRequests(String options, int status, String text) {
     IopingPair.Said said = ours("-q " + options);
@@ -113,7 +113,7 @@ class IopingIT {
     IopingPair.Said said = ours("-B -c 9 -i 0 --verdict --threshold 1ns");
 
     assertThat(said.out().strip()).matches("[0-9]+( [0-9]+){9}");
-    assertThat(said.err()).contains("FAIL: 8 of 9");
+    assertThat(said.err()).contains("CRITICAL  8 of 9");
   }
 
   @Test
@@ -127,12 +127,14 @@ class IopingIT {
         run(delayed, file, "-c 30 -i 20ms --verdict --threshold 150ms -q --from-intended");
 
     assertThat(slips.status()).as(slips.out() + slips.err()).isEqualTo(2);
-    assertThat(slips.out()).contains("FAIL: 1 of 30 requests").contains("request=10 read took 3");
+    assertThat(slips.out())
+        .contains("CRITICAL  1 of 30 requests")
+        .contains("request=10 read took 3");
     // One stall of 300 ms. Eight requests are due in its first 150 ms, and each is over 150 ms
     // late.
     // The threshold is far above what a busy machine adds to other requests.
     assertThat(counts.status()).isEqualTo(2);
-    assertThat(counts.out()).containsPattern("FAIL: ([7-9]|1[0-2]) of 30 requests");
+    assertThat(counts.out()).containsPattern("CRITICAL  ([7-9]|1[0-2]) of 30 requests");
   }
 
   @Smoke
@@ -179,7 +181,7 @@ class IopingIT {
         run(slow, file, "-c 8 -b 4 -i 2s --verdict --threshold 250ms -q --from-intended");
 
     // Each request takes 100 ms. Four of them added up would take 400 ms.
-    assertThat(result.out()).contains("PASS: none of 8 requests took over 250 ms");
+    assertThat(result.out()).contains("OK  none of 8 requests took over 250ms");
   }
 
   @Test
@@ -267,7 +269,7 @@ class IopingIT {
       assertThat(said.status()).as("%s", words).isEqualTo(2);
       assertThat(said.err())
           .hasLineCount(1)
-          .containsPattern("belongs to an etcd member|MiB are left to etcd")
+          .containsPattern("belongs to an etcd member|MiB are reserved for etcd")
           .contains("--force");
     }
     assertThat(database).hasContent("precious".repeat(1000));

@@ -58,7 +58,7 @@ class PreflightListenIT {
     assertThat(ended.status()).isZero();
     assertThat(ended.err())
         .contains(
-            "disk of /dev/shm/no/such/directory: tmpfs is memory: etcd's data would be gone",
-            "the time is over");
+            "disk of /dev/shm/no/such/directory: tmpfs is in memory, so a reboot erases",
+            "stopped at the end of --duration");
   }
 }

@@ -36,15 +36,15 @@ class PreflightUsageTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "run --members a|--members: 'a' is one member; give two or more",
+        "run --members a|--members: 'a' is only one member. List two or more",
         "run --members a,a|--members: 'a' is listed twice",
         "run --members a,b --members a=c,d|'a' is listed twice",
         "run --members a=10.0.0.1,b=10.0.0.1|'10.0.0.1' is listed twice",
         "run --members a=127.0.0.1,b=10.0.0.2|with '127.0.0.1' each node reaches only itself. Use",
         "run --members a=10.0.0.1/::1,b=10.0.0.2|with '::1' each node reaches only itself",
         "run --members localhost,b|with 'localhost' each node reaches only itself",
-        "run --members a,http://b:2380|'http:' begins a URL; give names or addresses only",
-        "run --members a,b:2380|'b:2380' has a port; give ports once for all members, with --ports",
+        "run --members a,http://b:2380|'http:' looks like a URL",
+        "run --members a,b:2380|'b:2380' has a port. Set the ports of all members with --ports.",
         "run --members a,b --ports 0|--ports: 0 is not a port",
         "run --members a,b --ports 65536|--ports: 65536 is not a port",
         "run --members a,b --ports ,|--ports is empty. Pass at least one port",
@@ -55,9 +55,10 @@ class PreflightUsageTest {
         "run --members a,b --max-loss 500%|'500%' is over 100%",
         "run --members a,b --max-rtt-p99 50ms,10ms|is stricter than the warning limit",
         "run --members a,b --min-bandwidth 1MB,2MB|is stricter than the warning limit",
-        "run --members a,b --ignore mut|--ignore: 'mut' is no check; there are names, ports, mtu",
-        "run --members a,b --ignore mtu:a|--ignore: 'mtu:a' names no pair",
-        "run --members a,b --ignore mtu:a>c|--ignore: 'c' is no member; there are a, b",
+        "run --members a,b --ignore mut|--ignore: 'mut' is not a check. Use one of: names, ports,"
+            + " mtu",
+        "run --members a,b --ignore mtu:a|--ignore: 'mtu:a' does not name two members",
+        "run --members a,b --ignore mtu:a>c|--ignore: 'c' is not a member. Use one of: a, b",
         "run --members a,b --election-timeout 100ms|under five heartbeats",
         "run --members a,b --disk /no/such|/no/such does not exist",
         "listen --listen nowhere|'nowhere' is not an address. Use a value such as :2380",
@@ -86,7 +87,7 @@ class PreflightUsageTest {
   @Test
   void shouldSayHowToMakeAToken() throws Exception {
     oneLine(
-        "does not exist; make one with: head -c 24 /dev/urandom | base64 > ",
+        "does not exist. Create it with: head -c 24 /dev/urandom | base64 > ",
         "preflight",
         "listen",
         "--token-file=" + scratch.resolve("missing"));
@@ -132,11 +133,11 @@ class PreflightUsageTest {
             "--output=" + output);
 
     assertThat(result.text())
-        .contains("answers on a: 127.0.0.1 port " + port + ": nothing listens there");
+        .contains("responds on a: 127.0.0.1 port " + port + ": nothing listens there");
     assertThat(result.status()).isEqualTo(3);
     JsonNode report = new ObjectMapper().readTree(output.toFile());
     assertThat(report.at("/pairs")).hasSize(2);
-    assertThat(report.at("/status").asText()).isEqualTo("inconclusive");
+    assertThat(report.at("/status").asText()).isEqualTo("unknown");
   }
 
   private static void oneLine(String expected, String... arguments) {

@@ -194,7 +194,7 @@ class SidecarIT {
     ProbeProcess sidecar =
         startWithSlowSyncs(20_000_000, arguments("--probe-dir=" + disk, "--probe-interval=100ms"));
     // The log reports several changes once in ten seconds, and the sync still hangs then.
-    sidecar.until("a sync hangs", () -> sidecar.said().contains("has not answered for"));
+    sidecar.until("a sync hangs", () -> sidecar.said().contains("has not responded for"));
 
     sidecar.signal("TERM");
     long before = System.nanoTime();
@@ -227,7 +227,7 @@ class SidecarIT {
       sidecar.until("some are met", () -> standStill(sidecar) && stalls(url, "host|probe") >= 4);
 
       String said = "fdatasync of the WAL took ";
-      String whose = ", while the host did not run us either";
+      String whose = ", while the whole host paused";
       // The log holds back what changes often; the status always has the latest reason.
       sidecar.until(
           "it is said",

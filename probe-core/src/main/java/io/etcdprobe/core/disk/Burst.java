@@ -38,6 +38,6 @@ public final class Burst {
    */
   public static boolean isDecided(SequentialIops rate, Limits limits) {
     return rate.nanos() >= EarlyEnd.LEAST_TO_PASS_NANOS
-        && RateJudge.certain(rate, limits) != Status.INCONCLUSIVE;
+        && RateJudge.certain(rate, limits) != Status.UNKNOWN;
   }
 }

@@ -14,8 +14,8 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
  *     the same fleet data's critical alert
  * @param sequentialIops durable sequential writes per second, one after the other. Soft 500, hard
  *     50: etcd hardware guide (500 for heavily loaded clusters, 50 the minimum)
- * @param stall the longest stall of the raft loop, nanoseconds. Soft H: the next heartbeat is late.
- *     Hard (E-1)H: the leadership can be lost (see {@link ElectionTiming})
+ * @param stall the longest stall of the raft loop, nanoseconds. Soft: one heartbeat interval. Hard:
+ *     long enough to trigger an election (see {@link ElectionTiming})
  */
 public record DiskBounds(
     Limits walFsyncP99, Limits backendCommitP99, Limits sequentialIops, Limits stall) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the first stalls beyond the heartbeat interval, without those that the probe
  *     itself caused, for the forecast
  * @param measuredNanos measured time, warm-up left out
- * @param targetWarnings what is wrong with the target at any speed, one sentence each
+ * @param targetWarnings what is wrong with the target at any speed, one phrase each
  * @param ioError the error that the disk answered with, for people; null if there was none
  * @param certain what was certain when the run ended because of it, for each bound; empty if it
  *     ended for another reason. Such a judgement stands, whatever the last samples were
@@ -82,6 +82,6 @@ public record DiskEvidence(
 
   /** What was certain of a bound before the end, inconclusive if nothing was. */
   Status certain(Bound bound) {
-    return certain.getOrDefault(bound, Status.INCONCLUSIVE);
+    return certain.getOrDefault(bound, Status.UNKNOWN);
   }
 }

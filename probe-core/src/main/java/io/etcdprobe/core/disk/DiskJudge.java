@@ -1,7 +1,6 @@
 package io.etcdprobe.core.disk;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
-import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionLaw;
@@ -11,7 +10,6 @@ import io.etcdprobe.core.disk.forecast.StallForecaster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +21,9 @@ public final class DiskJudge {
   /** From here on throttling can raise a p99, which one in a hundred samples reaches. */
   public static final double THROTTLED = 0.01;
 
+  private static final String FSYNC = "fsync";
+  private static final String COMMIT = "database commit";
+
   private DiskJudge() {}
 
   /**
@@ -33,14 +34,13 @@ public final class DiskJudge {
   public static Verdict judge(
       DiskEvidence evidence, DiskBounds bounds, ElectionTiming timing, int members) {
     List<Reason> reasons = reasons(evidence, bounds, timing, members);
-    Status status = Status.PASS;
+    Status status = Status.OK;
     for (Reason reason : reasons) {
       status = status.worse(reason.status());
     }
     reasons.sort(
         Comparator.comparing(Reason::status).reversed().thenComparingInt(DiskJudge::urgency));
-    return new Verdict(
-        status, confidence(status, reasons), summary(status, reasons, evidence, bounds), reasons);
+    return new Verdict(status, confidence(status, reasons), summary(status, reasons), reasons);
   }
 
   /**
@@ -60,17 +60,12 @@ public final class DiskJudge {
     long measured = evidence.measuredNanos();
     List<Reason> reasons = new ArrayList<>();
     if (evidence.ioError() != null) {
-      reasons.add(
-          new Reason(
-              Bound.IO_ERROR,
-              Status.FAIL,
-              evidence.ioError() + ": etcd ends itself on such an error; replace the disk",
-              null));
+      reasons.add(new Reason(Bound.IO_ERROR, Status.CRITICAL, evidence.ioError(), null));
     }
     reasons.add(
         QuantileJudge.judge(
             Bound.WAL_FSYNC_P99,
-            "fdatasync",
+            FSYNC,
             evidence.walFsync(),
             bounds.walFsyncP99(),
             measured,
@@ -79,7 +74,7 @@ public final class DiskJudge {
       reasons.add(
           QuantileJudge.judge(
               Bound.BACKEND_COMMIT_P99,
-              "bbolt commit",
+              COMMIT,
               evidence.backendCommit(),
               bounds.backendCommitP99(),
               measured,
@@ -94,9 +89,13 @@ public final class DiskJudge {
               timing.heartbeatNanos()));
     }
     reasons.replaceAll(reason -> unlessThrottled(reason, evidence));
-    reasons.add(StallJudge.judge(evidence, bounds.stall(), timing, members));
+    Reason stalls = StallJudge.judge(evidence, bounds.stall(), timing, members);
+    if (stalls.status() == Status.CRITICAL) {
+      reasons.replaceAll(reason -> byMedian(reason, evidence));
+    }
+    reasons.add(stalls);
     for (String warning : evidence.targetWarnings()) {
-      reasons.add(new Reason(Bound.TARGET, Status.WARN, warning, null));
+      reasons.add(new Reason(Bound.TARGET, Status.WARNING, warning, null));
     }
     return reasons;
   }
@@ -108,18 +107,17 @@ public final class DiskJudge {
     if (part < THROTTLED
         || decision == null
         || decision.samples() == 0
-        || reason.status() == Status.PASS
+        || reason.status() == Status.OK
         || isBadAnyway(reason, decision, part, evidence)) {
       return reason;
     }
     return new Reason(
         reason.bound(),
-        Status.INCONCLUSIVE,
-        reason.text()
-            + "; but for up to "
+        Status.UNKNOWN,
+        "a CPU limit paused etcd-probe up to "
             + Math.round(100 * part)
-            + "% of the time etcd-probe stood still, as its control group had no processor time"
-            + " left: raise that limit (cpu.max, a container's CPU limit) and measure again",
+            + "% of the time, so the result may not be the disk's: "
+            + reason.text(),
         new Reason.Decision(
             decision.measured(), decision.ci95(), decision.limits(), 0, decision.samples(), 0));
   }
@@ -127,11 +125,11 @@ public final class DiskJudge {
   /** Whether a figure is certainly bad even if the disk is to blame for none of the lost time. */
   private static boolean isBadAnyway(
       Reason reason, Reason.Decision decision, double part, DiskEvidence evidence) {
-    if (reason.status() == Status.INCONCLUSIVE) {
+    if (reason.status() == Status.UNKNOWN) {
       return false;
     }
     Limits limits = decision.limits();
-    double limit = reason.status() == Status.FAIL ? limits.hard() : limits.soft();
+    double limit = reason.status() == Status.CRITICAL ? limits.hard() : limits.soft();
     double lostNanos = part * evidence.measuredNanos();
     return switch (reason.bound()) {
       case WAL_FSYNC_P99 -> excessNanos(evidence.walFsync(), limit) > lostNanos;
@@ -153,7 +151,7 @@ public final class DiskJudge {
    * The order of bad news, the most costly first: an error, then a stall, then what is only slow.
    */
   private static int urgency(Reason reason) {
-    if (reason.status().compareTo(Status.WARN) < 0) {
+    if (reason.status().compareTo(Status.WARNING) < 0) {
       return 0;
     }
     return switch (reason.bound()) {
@@ -174,32 +172,57 @@ public final class DiskJudge {
       }
     }
     return switch (status) {
-      case PASS, INCONCLUSIVE -> least;
-      case WARN, FAIL -> greatest;
+      case OK, UNKNOWN -> least;
+      case WARNING, CRITICAL -> greatest;
     };
   }
 
-  private static String summary(
-      Status status, List<Reason> reasons, DiskEvidence evidence, DiskBounds bounds) {
-    if (status != Status.PASS) {
-      String first = reasons.getFirst().text();
-      long more = reasons.stream().filter(reason -> reason.status() == status).count() - 1;
-      return first + (more == 0 ? "" : ", and " + more + " more");
+  /**
+   * Judges an undecided p99 by its median. A critical stall ends a run early, and a very slow disk
+   * has then completed too few calls for a confidence interval. This never changes the verdict,
+   * which is critical already.
+   */
+  private static Reason byMedian(Reason reason, DiskEvidence evidence) {
+    Reason.Decision decision = reason.decision();
+    boolean fsync = reason.bound() == Bound.WAL_FSYNC_P99;
+    LatencyProfile profile = fsync ? evidence.walFsync() : evidence.backendCommit();
+    if (decision == null
+        || reason.status() != Status.UNKNOWN
+        || !(fsync || reason.bound() == Bound.BACKEND_COMMIT_P99)
+        || evidence.throttled().getOrDefault(reason.bound(), 0.0) >= THROTTLED
+        || profile.count() < 2
+        || profile.quantileNanos(0.5) < decision.limits().hard()) {
+      return reason;
     }
-    double p99 = evidence.walFsync().quantileNanos(0.99);
-    double times = bounds.walFsyncP99().soft() / Math.max(1, p99);
-    return "etcd will see an fdatasync p99 of "
-        + LatencyText.of(p99)
-        + " here, "
-        + String.format(Locale.ROOT, times < 10 ? "%.1f" : "%.0f", times)
-        + " times below the bound of "
-        + LatencyText.of(bounds.walFsyncP99().soft())
-        + (evidence.stalls().isEmpty()
-            ? ", and it was not stalled once in "
-            : ", and no stall of the disk or the host reached the limit of "
-                + LatencyText.of(bounds.stall().soft())
-                + " in ")
-        + LatencyText.of(evidence.measuredNanos())
-        + (evidence.judgesWrites() ? "" : "; a cap on writes would not show without the burst");
+    return new Reason(
+        reason.bound(),
+        Status.CRITICAL,
+        QuantileJudge.text(fsync ? FSYNC : COMMIT, Status.CRITICAL, decision),
+        new Reason.Decision(
+            decision.measured(), decision.ci95(), decision.limits(), 0, decision.samples(), 0));
+  }
+
+  private static String summary(Status status, List<Reason> reasons) {
+    Reason first = reasons.getFirst();
+    if (status == Status.OK) {
+      return "disk is fast enough for etcd: " + first.text();
+    }
+    if (status == Status.UNKNOWN || !first.slow()) {
+      return first.text();
+    }
+    return (status == Status.CRITICAL ? "disk is too slow for etcd: " : "disk is slow: ")
+        + first.text();
+  }
+
+  /** Returns the verdict for a run whose writes spent much of their time waiting for a CPU. */
+  public static Verdict withBusyCpus(Verdict verdict) {
+    Reason first = verdict.reasons().getFirst();
+    return first.slow()
+        ? new Verdict(
+            verdict.status(),
+            verdict.confidence(),
+            "busy CPUs slowed the writes: " + first.text(),
+            verdict.reasons())
+        : verdict;
   }
 }

@@ -107,7 +107,7 @@ public final class EarlyBurst {
   public boolean due(long nanos) {
     return end.due(0, nanos)
         || (writes.rate(nanos).faster() == null
-            && end.certain().values().stream().anyMatch(status -> status != Status.PASS));
+            && end.certain().values().stream().anyMatch(status -> status != Status.OK));
   }
 
   /**
@@ -119,7 +119,7 @@ public final class EarlyBurst {
     end.due(0, nanos);
     return writes.rate(nanos).longestNanos() < bounds.backendCommitP99().soft()
         && end.certain()
-            .equals(Map.of(Bound.WAL_FSYNC_P99, Status.PASS, Bound.SEQUENTIAL_IOPS, Status.PASS));
+            .equals(Map.of(Bound.WAL_FSYNC_P99, Status.OK, Bound.SEQUENTIAL_IOPS, Status.OK));
   }
 
   /**
@@ -140,10 +140,10 @@ public final class EarlyBurst {
   public @Nullable SequentialIops rate(long nanos) {
     SequentialIops rate = writes.rate(nanos);
     boolean passes =
-        RateJudge.certain(rate, FewCommitsJudge.demanded(bounds).sequentialIops()) == Status.PASS;
+        RateJudge.certain(rate, FewCommitsJudge.demanded(bounds).sequentialIops()) == Status.OK;
     boolean fails =
         Burst.isDecided(rate, bounds.sequentialIops())
-            && RateJudge.certain(rate, bounds.sequentialIops()) != Status.PASS;
+            && RateJudge.certain(rate, bounds.sequentialIops()) != Status.OK;
     return passes || fails ? rate : null;
   }
 }

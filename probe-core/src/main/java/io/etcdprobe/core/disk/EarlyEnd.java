@@ -45,7 +45,7 @@ public final class EarlyEnd {
   private final FewCommitsJudge headroom;
   private volatile @Nullable EarlyBurst burst;
   private boolean fewCommitsDecide;
-  private Status rate = Status.INCONCLUSIVE;
+  private Status rate = Status.UNKNOWN;
 
   /**
    * Follows a paced measurement. How many writes a second the disk makes durable is then left to
@@ -137,7 +137,7 @@ public final class EarlyEnd {
     look(measuredNanos + brokenBeforeNanos >= LEAST_TO_FAIL_NANOS, measuredNanos);
     Map<Bound, Status> certain = certain();
     return longestStallNanos >= bounds.stall().hard()
-        || certain.containsValue(Status.FAIL)
+        || certain.containsValue(Status.CRITICAL)
         || (certain.size() == bounds() && measuredNanos >= LEAST_TO_PASS_NANOS);
   }
 
@@ -148,11 +148,11 @@ public final class EarlyEnd {
    * @param burst how many writes a second a burst showed; null if none did
    */
   public synchronized boolean mayPass(long longestStallNanos, @Nullable SequentialIops burst) {
-    return (burst == null || RateJudge.certain(burst, bounds.sequentialIops()) == Status.PASS)
+    return (burst == null || RateJudge.certain(burst, bounds.sequentialIops()) == Status.OK)
         && longestStallNanos < bounds.stall().soft()
         && !fsync.isBeyondSoft()
         && !commit.isBeyondSoft()
-        && (rate == Status.PASS || rate == Status.INCONCLUSIVE);
+        && (rate == Status.OK || rate == Status.UNKNOWN);
   }
 
   /** How many bounds have to be decided. */
@@ -163,7 +163,7 @@ public final class EarlyEnd {
   /** Returns whether a latency is surely beyond its hard limit. */
   public boolean fails() {
     look(true, 0);
-    return certain().containsValue(Status.FAIL);
+    return certain().containsValue(Status.CRITICAL);
   }
 
   /** What was certain at the last look: pass, warn or fail. A bound that was open is missing. */
@@ -174,10 +174,10 @@ public final class EarlyEnd {
       Status decided = commit.certain();
       certain.put(
           Bound.BACKEND_COMMIT_P99,
-          decided == Status.INCONCLUSIVE && fewCommitsDecide ? Status.PASS : decided);
+          decided == Status.UNKNOWN && fewCommitsDecide ? Status.OK : decided);
     }
     certain.put(Bound.SEQUENTIAL_IOPS, rate);
-    certain.values().removeIf(status -> status == Status.INCONCLUSIVE);
+    certain.values().removeIf(status -> status == Status.UNKNOWN);
     return certain;
   }
 
@@ -189,11 +189,11 @@ public final class EarlyEnd {
     boolean few = shown != null && headroom.decides(shown.commits(), measuredNanos);
     Status now =
         writes == null
-            ? Status.INCONCLUSIVE
+            ? Status.UNKNOWN
             : RateJudge.certain(writes.rate(measuredNanos), bounds.sequentialIops());
     synchronized (this) {
       fewCommitsDecide = few;
-      rate = blames || now == Status.PASS ? now : Status.INCONCLUSIVE;
+      rate = blames || now == Status.OK ? now : Status.UNKNOWN;
     }
   }
 }

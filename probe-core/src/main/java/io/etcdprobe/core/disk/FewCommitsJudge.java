@@ -123,7 +123,7 @@ final class FewCommitsJudge {
     }
     fsync.look(false);
     double slower = Math.max(1, median(paced) / median(backToBack));
-    return fsync.certain() == Status.PASS
+    return fsync.certain() == Status.OK
         && PARTS.stream()
             .anyMatch(part ->
                 below(paced, commitLimit / part.times, part.test()) >= -Math.log(part.error))

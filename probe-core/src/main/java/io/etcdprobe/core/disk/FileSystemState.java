@@ -35,7 +35,7 @@ public record FileSystemState(
     return new FileSystemState(type, mountOptions, bytes, fastCommits, limitedGroups);
   }
 
-  /** What to expect of it and how to mend that. */
+  /** Returns the known problems of this setup. */
   public List<TargetWarning> warnings() {
     List<TargetWarning> warnings = new ArrayList<>();
     switch (type) {
@@ -52,22 +52,21 @@ public record FileSystemState(
       warnings.add(
           new TargetWarning(
               "btrfs-discard",
-              "btrfs is mounted with discard: after somebody deleted a file of 10 GB, an fdatasync"
-                  + " hung for 15 to 30s; remount it with discard=async, which took 0.12s at"
-                  + " most",
+              "btrfs is mounted with discard, so deleting a large file can stall fsync for 30s."
+                  + " Remount it with discard=async.",
               true));
     }
     if (!limitedGroups.isEmpty()) {
       warnings.add(
           new TargetWarning(
               "btrfs-io-limit",
-              "btrfs with a limit on the writes of "
+              "on btrfs, the I/O limit of "
                   + limitedGroups.getFirst()
                   + (limitedGroups.size() == 1
                       ? ""
                       : " and " + (limitedGroups.size() - 1) + " more")
-                  + ": when it is held up, so is everybody, and fdatasync took 3 to 4 times as long"
-                  + " as without the limit; remove it, or give etcd a file system of its own",
+                  + " also slows etcd's writes. Remove the limit, or give etcd its own file"
+                  + " system.",
               true));
     }
   }
@@ -77,17 +76,16 @@ public record FileSystemState(
       warnings.add(
           new TargetWarning(
               "ext4-segment",
-              "less than a WAL segment (64 MB) is free: on ext4 etcd's attempt to allocate the next"
-                  + " one takes all that is left, and the member ends soon after; free some space",
+              "less than one WAL segment (64 MB) is free, so etcd will soon exit. Free some space.",
               true));
     }
     if (fastCommits) {
       warnings.add(
           new TargetWarning(
               "ext4-fast-commit",
-              "ext4 has the feature fast_commit: with writes of 512 B or less an fdatasync takes"
-                  + " 1.8 times as long as without; if etcd's values are so small, unmount it and"
-                  + " run tune2fs -O ^fast_commit",
+              "ext4's fast_commit makes fsync 1.8 times slower for writes of up to 512 B. If etcd's"
+                  + " values are that small, unmount the device and run tune2fs -O ^fast_commit on"
+                  + " it.",
               false));
     }
   }

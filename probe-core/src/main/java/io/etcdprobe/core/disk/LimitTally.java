@@ -95,11 +95,11 @@ final class LimitTally {
   /** What was certain at the last look; inconclusive if more samples may change it. */
   synchronized Status certain() {
     if (beyondHard) {
-      return Status.FAIL;
+      return Status.CRITICAL;
     }
     if (beyondSoft) {
-      return withinHard ? Status.WARN : Status.INCONCLUSIVE;
+      return withinHard ? Status.WARNING : Status.UNKNOWN;
     }
-    return withinSoft ? Status.PASS : Status.INCONCLUSIVE;
+    return withinSoft ? Status.OK : Status.UNKNOWN;
   }
 }

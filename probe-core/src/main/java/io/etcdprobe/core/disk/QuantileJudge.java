@@ -51,19 +51,19 @@ final class QuantileJudge {
       Status certain) {
     QuantileInterval interval = profile.p99Interval();
     long n = profile.count();
-    boolean outdated = certain == Status.PASS && profile.quantileNanos(QUANTILE) >= limits.soft();
-    Status status = certain == Status.INCONCLUSIVE || outdated ? status(interval, limits) : certain;
-    boolean byFew = status == Status.PASS && !(interval.highNanos() < limits.soft());
+    boolean outdated = certain == Status.OK && profile.quantileNanos(QUANTILE) >= limits.soft();
+    Status status = certain == Status.UNKNOWN || outdated ? status(interval, limits) : certain;
+    boolean byFew = status == Status.OK && !(interval.highNanos() < limits.soft());
     double sure =
         switch (status) {
-          case PASS, INCONCLUSIVE ->
+          case OK, UNKNOWN ->
               byFew
                   ? sure(FewCommitsJudge.evidence(profile, limits.soft()))
                   : sureBelow(profile, limits.soft());
-          case WARN -> sureBeyond(profile, limits.soft());
-          case FAIL -> sureBeyond(profile, limits.hard());
+          case WARNING -> sureBeyond(profile, limits.soft());
+          case CRITICAL -> sureBeyond(profile, limits.hard());
         };
-    long longer = status == Status.INCONCLUSIVE ? runLonger(profile, limits, measuredNanos) : 0;
+    long longer = status == Status.UNKNOWN ? runLonger(profile, limits, measuredNanos) : 0;
     Reason.Decision decision =
         new Reason.Decision(
             profile.quantileNanos(QUANTILE),
@@ -79,14 +79,12 @@ final class QuantileJudge {
 
   static Status status(QuantileInterval interval, Limits limits) {
     if (interval.lowNanos() >= limits.hard() && interval.lowNanos() > 0) {
-      return Status.FAIL;
+      return Status.CRITICAL;
     }
     if (interval.lowNanos() >= limits.soft() && interval.lowNanos() > 0) {
-      return Status.WARN;
+      return Status.WARNING;
     }
-    return interval.bounded() && interval.highNanos() < limits.soft()
-        ? Status.PASS
-        : Status.INCONCLUSIVE;
+    return interval.bounded() && interval.highNanos() < limits.soft() ? Status.OK : Status.UNKNOWN;
   }
 
   /**
@@ -136,30 +134,18 @@ final class QuantileJudge {
     return Math.max(Math.abs(middle - half - BEYOND), Math.abs(middle + half - BEYOND));
   }
 
-  private static String text(String what, Status status, Reason.Decision decision) {
+  /** Describes a p99 and its limit. */
+  static String text(String what, Status status, Reason.Decision decision) {
     if (decision.samples() == 0) {
-      return what + ": none was measured; run longer";
+      return what + " latency was not measured";
     }
-    String measured =
-        what + " p99 is " + LatencyText.of(decision.measured()) + " (95%: " + range(decision) + ")";
-    String soft = LatencyText.of(decision.limits().soft());
-    return switch (status) {
-      case PASS -> measured + ", within " + soft;
-      case WARN -> measured + ", beyond " + soft;
-      case FAIL -> measured + ", beyond " + LatencyText.of(decision.limits().hard());
-      case INCONCLUSIVE ->
-          measured
-              + ": "
-              + decision.samples()
-              + " samples do not decide on which side of "
-              + soft
-              + NextStep.runLonger(decision);
-    };
-  }
-
-  private static String range(Reason.Decision decision) {
-    return LatencyText.of(decision.low())
-        + " to "
-        + (Double.isInfinite(decision.high()) ? "unknown" : LatencyText.of(decision.high()));
+    String measured = what + " p99 is " + LatencyText.of(decision.measured());
+    String limit = LatencyText.of(decision.limits().soft());
+    if (status != Status.UNKNOWN) {
+      return measured + " (limit " + limit + ")";
+    }
+    return decision.samples() * BEYOND >= ENOUGH_BEYOND
+        ? measured + ", too close to the " + limit + " limit to call"
+        : measured + ", but too few samples (" + decision.samples() + ") to be sure";
   }
 }

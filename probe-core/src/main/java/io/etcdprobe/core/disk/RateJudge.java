@@ -29,12 +29,11 @@ final class RateJudge {
     if (rate == null || rate.writes() == 0) {
       return new Reason(
           Bound.SEQUENTIAL_IOPS,
-          Status.INCONCLUSIVE,
-          "durable sequential writes per second were not measured: the run ended before enough"
-              + " writes back to back",
+          Status.UNKNOWN,
+          "the run ended before it measured the write rate",
           new Reason.Decision(0, new Interval(0, Double.POSITIVE_INFINITY), limits, 0, 0, 0));
     }
-    Status status = certain == Status.INCONCLUSIVE ? status(rate, limits) : certain;
+    Status status = certain == Status.UNKNOWN ? status(rate, limits) : certain;
     Reason.Decision decision =
         new Reason.Decision(
             rate.perSecond(),
@@ -42,7 +41,7 @@ final class RateJudge {
             limits,
             sure(status, rate, limits),
             rate.writes(),
-            status == Status.INCONCLUSIVE ? runLonger(rate, limits) : 0);
+            status == Status.UNKNOWN ? runLonger(rate, limits) : 0);
     return new Reason(
         Bound.SEQUENTIAL_IOPS, status, text(status, decision, rate, heartbeatNanos), decision);
   }
@@ -50,26 +49,26 @@ final class RateJudge {
   /** A disk that let no write through hangs, which is judged as a stall. */
   private static Status status(SequentialIops rate, Limits limits) {
     if (rate.writes() == 0) {
-      return Status.INCONCLUSIVE;
+      return Status.UNKNOWN;
     }
     if (rate.high() < limits.hard()) {
-      return Status.FAIL;
+      return Status.CRITICAL;
     }
     if (rate.high() < limits.soft()) {
-      return Status.WARN;
+      return Status.WARNING;
     }
-    return rate.low() >= limits.soft() ? Status.PASS : Status.INCONCLUSIVE;
+    return rate.low() >= limits.soft() ? Status.OK : Status.UNKNOWN;
   }
 
   /** The status that more writes will hardly change: a warning could still become a failure. */
   static Status certain(SequentialIops rate, Limits limits) {
     Status status = status(rate, limits);
-    return status == Status.WARN && rate.low() < limits.hard() ? Status.INCONCLUSIVE : status;
+    return status == Status.WARNING && rate.low() < limits.hard() ? Status.UNKNOWN : status;
   }
 
   private static double sure(Status status, SequentialIops rate, Limits limits) {
-    double sure = rate.sure(status == Status.FAIL ? limits.hard() : limits.soft());
-    return status == Status.INCONCLUSIVE && rate.perSecond() < limits.soft() ? 1 - sure : sure;
+    double sure = rate.sure(status == Status.CRITICAL ? limits.hard() : limits.soft());
+    return status == Status.UNKNOWN && rate.perSecond() < limits.soft() ? 1 - sure : sure;
   }
 
   /** How long a run would decide it: the interval narrows with the square root of the time. */
@@ -86,39 +85,24 @@ final class RateJudge {
 
   private static String text(
       Status status, Reason.Decision decision, SequentialIops rate, long heartbeatNanos) {
-    String measured =
-        count(decision.measured())
-            + " durable sequential writes per second (95%: "
-            + count(decision.low())
-            + " to "
-            + (Double.isInfinite(decision.high()) ? "unknown" : count(decision.high()))
-            + ")";
-    return switch (status) {
-          case PASS ->
-              measured + ", at least the " + count(decision.limits().soft()) + " of a busy cluster";
-          case WARN ->
-              measured + ", below the " + count(decision.limits().soft()) + " of a busy cluster";
-          case FAIL -> measured + ", below the minimum of " + count(decision.limits().hard());
-          case INCONCLUSIVE ->
-              measured
-                  + ": undecided whether at least "
-                  + count(decision.limits().soft())
-                  + NextStep.runLonger(decision, "--rate max ");
+    String soft = count(decision.limits().soft());
+    SequentialIops.Faster faster = rate.faster();
+    return count(decision.measured())
+        + " sequential writes/s"
+        + switch (status) {
+          case OK, WARNING -> " (a busy cluster needs " + soft + ")";
+          case CRITICAL -> " (etcd needs at least " + count(decision.limits().hard()) + ")";
+          case UNKNOWN -> ", too uncertain to compare with the minimum of " + soft;
         }
-        + faster(rate.faster())
+        + (faster == null
+            ? ""
+            : ", down from "
+                + count(faster.perSecond())
+                + " in the first "
+                + LatencyText.of(faster.nanos()))
         + (rate.longestNanos() > heartbeatNanos
-            ? "; the longest took " + LatencyText.of(rate.longestNanos())
+            ? "; the slowest took " + LatencyText.of(rate.longestNanos())
             : "");
-  }
-
-  private static String faster(SequentialIops.@Nullable Faster faster) {
-    return faster == null
-        ? ""
-        : "; "
-            + count(faster.perSecond())
-            + " per second in the first "
-            + LatencyText.of(faster.nanos())
-            + ", as where a disk lets bursts through";
   }
 
   private static String count(double perSecond) {

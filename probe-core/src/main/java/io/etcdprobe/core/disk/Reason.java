@@ -29,12 +29,27 @@ public record Reason(
   }
 
   /**
+   * Returns whether this is a latency or a write rate whose measured value is worse than the soft
+   * limit. With few samples, that may be true although the status is unknown.
+   */
+  public boolean slow() {
+    if (decision == null || decision.samples() == 0 || status == Status.OK) {
+      return false;
+    }
+    return switch (bound) {
+      case WAL_FSYNC_P99, BACKEND_COMMIT_P99 -> decision.measured() >= decision.limits().soft();
+      case SEQUENTIAL_IOPS -> decision.measured() < decision.limits().soft();
+      case STALL, IO_ERROR, TARGET -> false;
+    };
+  }
+
+  /**
    * The numbers behind a reason, in its unit.
    *
    * @param measured the point estimate
    * @param ci95 its 95 % interval; the upper end is null if the samples do not bound it
    * @param limits the limits that the value was compared with
-   * @param confidence how sure the status is, 0 to 1; for an inconclusive one, how sure the better
+   * @param confidence how sure the status is, 0 to 1; for an unknown one, how sure the better
    *     status is
    * @param samples how many samples this is based on
    * @param runLongerNanos how long a run would probably decide it, nanoseconds; null if it is

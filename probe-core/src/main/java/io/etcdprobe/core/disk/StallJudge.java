@@ -6,8 +6,6 @@ import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.common.stat.PoissonRate;
-import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +19,6 @@ import java.util.Optional;
 final class StallJudge {
 
   private static final double CONFIDENCE = 0.95;
-  private static final String[] IN_WORDS = {
-    "no", "one", "two", "three", "four", "five", "six", "seven"
-  };
 
   private StallJudge() {}
 
@@ -37,106 +32,67 @@ final class StallJudge {
             nanos,
             new Interval(nanos, nanos),
             limits,
-            status == Status.PASS ? CONFIDENCE : status == Status.INCONCLUSIVE ? 0 : 1,
+            status == Status.OK ? CONFIDENCE : status == Status.UNKNOWN ? 0 : 1,
             stalls.size(),
             0);
     String text =
-        longest.isPresent() && status != Status.INCONCLUSIVE
-            ? seen(longest.get(), stalls.size(), timing, members) + limit(nanos, limits, timing)
+        longest.isPresent() && status != Status.UNKNOWN
+            ? seen(longest.get())
+                + meaning(longest.get().nanos(), limits, timing, members)
+                + (stalls.size() == 1 ? "" : " (" + stalls.size() + " stalls)")
             : none(evidence, limits, timing);
     return new Reason(Bound.STALL, status, text + ownStalls(evidence), decision);
   }
 
   private static Status status(DiskEvidence evidence, double nanos, Limits limits) {
     if (evidence.measuredNanos() <= 0 || (evidence.walFsync().isEmpty() && nanos == 0)) {
-      return Status.INCONCLUSIVE;
+      return Status.UNKNOWN;
     }
     if (nanos >= limits.hard()) {
-      return Status.FAIL;
+      return Status.CRITICAL;
     }
-    return nanos >= limits.soft() ? Status.WARN : Status.PASS;
+    return nanos >= limits.soft() ? Status.WARNING : Status.OK;
   }
 
   private static List<Stall> ofTheNode(DiskEvidence evidence) {
     return evidence.stalls().stream().filter(stall -> stall.origin() != StallOrigin.PROBE).toList();
   }
 
-  private static String seen(Stall longest, int count, ElectionTiming timing, int members) {
-    String what =
-        (count == 1 ? "one stall of " : count + " stalls, the longest ")
-            + LatencyText.of(longest.nanos())
-            + " in "
-            + longest.phase().label();
-    String cause = longest.origin() == StallOrigin.HOST ? " (the whole host stood still)" : "";
-    return what + cause + ": " + meaning(longest.nanos(), timing, members);
+  private static String seen(Stall longest) {
+    return (longest.origin() == StallOrigin.HOST ? "host paused for " : "disk stalled for ")
+        + LatencyText.of(longest.nanos());
   }
 
-  /** What a stall of the leader's raft loop does, in the cluster's own times. */
-  static String meaning(long nanos, ElectionTiming timing, int members) {
-    if (members == 1 && nanos > timing.heartbeatNanos()) {
-      return "no write is confirmed meanwhile, and there is no other member";
+  /** Describes what a stall of the leader does to a cluster of this size and timing. */
+  private static String meaning(long nanos, Limits limits, ElectionTiming timing, int members) {
+    if (nanos <= timing.heartbeatNanos()) {
+      return (nanos < limits.soft() ? ", within" : ", over")
+          + " the limit of "
+          + LatencyText.of(limits.soft());
     }
-    if (members == 2 && nanos >= timing.leadershipAtRiskNanos()) {
-      return "beyond 2H = "
-          + LatencyText.of(timing.lateHeartbeatNanos())
-          + ", a leader's heartbeats are late; one other member cannot take the lead";
+    if (members == 1) {
+      return ", which blocks all writes";
     }
-    if (nanos >= timing.leadershipLostNanos()) {
-      return "beyond (2E-1)H = "
-          + LatencyText.of(timing.leadershipLostNanos())
-          + ", a leader loses its leadership";
-    }
-    if (nanos >= timing.leadershipAtRiskNanos()) {
-      return "beyond (E-1)H = "
-          + LatencyText.of(timing.leadershipAtRiskNanos())
-          + ", a leader can lose its leadership ("
-          + Math.round(100 * ElectionLaw.leadershipLossProbability(nanos, timing, members))
-          + "% with "
-          + IN_WORDS[members]
-          + " members)";
-    }
-    if (nanos >= timing.lateHeartbeatNanos()) {
-      return "beyond 2H = "
-          + LatencyText.of(timing.lateHeartbeatNanos())
-          + ", a leader's heartbeats are late";
-    }
-    if (nanos > timing.heartbeatNanos()) {
-      return "beyond H = "
-          + LatencyText.of(timing.heartbeatNanos())
-          + ", a leader's heartbeats can be late";
-    }
-    return "within the heartbeat interval of " + LatencyText.of(timing.heartbeatNanos());
-  }
-
-  /** A stall within the heartbeat interval is bad only by the user's own limit. */
-  private static String limit(double nanos, Limits limits, ElectionTiming timing) {
-    return nanos > timing.heartbeatNanos() || nanos < limits.soft()
-        ? ""
-        : ", but beyond the limit of "
-            + LatencyText.of(nanos >= limits.hard() ? limits.hard() : limits.soft());
+    // One other member is no quorum, so it cannot win an election.
+    return members > 2 && nanos >= timing.leadershipAtRiskNanos()
+        ? ", long enough to trigger an election"
+        : ", long enough to delay heartbeats";
   }
 
   private static String none(DiskEvidence evidence, Limits limits, ElectionTiming timing) {
     if (evidence.measuredNanos() <= 0 || evidence.walFsync().isEmpty()) {
-      return "nothing was measured, so no stall could be seen";
+      return "stalls were not measured";
     }
-    return "no stall beyond "
-        + (limits.soft() < timing.heartbeatNanos()
-            ? "the limit of " + LatencyText.of(limits.soft())
-            : "the heartbeat interval of " + LatencyText.of(timing.heartbeatNanos()))
+    return "no stalls over "
+        + LatencyText.of(Math.min(limits.soft(), timing.heartbeatNanos()))
         + " in "
-        + LatencyText.of(evidence.measuredNanos())
-        + " (95%: fewer than one in "
-        + LatencyText.of(evidence.measuredNanos() / PoissonRate.upperLimit(0, CONFIDENCE))
-        + ")";
+        + LatencyText.of(evidence.measuredNanos());
   }
 
   private static String ownStalls(DiskEvidence evidence) {
     int own = evidence.stalls().size() - ofTheNode(evidence).size();
     return own == 0
         ? ""
-        : "; "
-            + own
-            + " more of this process's own (garbage collection, limit of processor time) left out";
+        : ", not counting " + own + (own == 1 ? " pause" : " pauses") + " of etcd-probe itself";
   }
 }

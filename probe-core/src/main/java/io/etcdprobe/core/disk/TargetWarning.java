@@ -1,15 +1,39 @@
 package io.etcdprobe.core.disk;
 
 /**
- * Something that makes a target unsuitable or its figures wrong, regardless of what was measured.
+ * A property of a directory that makes it unsuitable for etcd, or that distorts a measurement.
  *
  * @param code stable name: {@code tmpfs}, {@code overlay}, {@code network-file-system}, {@code
  *     nobarrier}, {@code not-durable}, {@code ftruncate-preallocation}, {@code loop}
- * @param text a sentence for people: what it means and what to do
- * @param judged whether it turns a pass into a warning; the others are information
+ * @param text the problem in one sentence, and optionally the advice in a second one
+ * @param judged whether it raises the status to warning; the others are only notes
  */
 public record TargetWarning(String code, String text, boolean judged) {
 
-  /** The code of a run that ended because others filled the volume. */
+  /** The code of a run that ended because other processes filled the volume. */
   public static final String SPACE_TAKEN = "space-taken";
+
+  /** The code of a run whose writes waited for a CPU. */
+  public static final String CPU_CONTENTION = "cpu-contention";
+
+  /** The code of a run that was throttled by the CPU limit of its own cgroup. */
+  public static final String CPU_LIMIT = "cpu-limit";
+
+  /** The code of a run whose own cgroup has an I/O limit. */
+  public static final String IO_LIMIT = "io-limit";
+
+  /** The code of a RAID array that is degraded, or that is being checked or rebuilt. */
+  public static final String RAID = "raid";
+
+  /** Returns the first sentence, without its period. */
+  public String problem() {
+    int end = text.indexOf(". ");
+    return end < 0 ? text : text.substring(0, end);
+  }
+
+  /** Returns the second sentence, or an empty string if there is no advice. */
+  public String advice() {
+    int end = text.indexOf(". ");
+    return end < 0 ? "" : text.substring(end + 2);
+  }
 }

@@ -18,10 +18,10 @@ public enum WatchStatus implements Keyed {
   /** The same as the result of a check. */
   public static WatchStatus of(Status status) {
     return switch (status) {
-      case PASS -> OK;
-      case WARN -> WARNING;
-      case FAIL -> CRITICAL;
-      case INCONCLUSIVE -> UNKNOWN;
+      case OK -> OK;
+      case WARNING -> WARNING;
+      case CRITICAL -> CRITICAL;
+      case UNKNOWN -> UNKNOWN;
     };
   }
 

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.preflight;
 
-import static io.etcdprobe.core.common.limit.Status.FAIL;
-import static io.etcdprobe.core.common.limit.Status.INCONCLUSIVE;
-import static io.etcdprobe.core.common.limit.Status.PASS;
-import static io.etcdprobe.core.common.limit.Status.WARN;
+import static io.etcdprobe.core.common.limit.Status.CRITICAL;
+import static io.etcdprobe.core.common.limit.Status.OK;
+import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
+import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.common.json.Interval;
 import io.etcdprobe.core.common.latency.LatencyProfile;
@@ -37,7 +37,7 @@ final class DatagramChecks {
     if (!path.datagramsPass()) {
       return noDatagrams(Name.LOSS, path);
     }
-    Status status = PASS;
+    Status status = OK;
     List<String> reasons = new ArrayList<>();
     for (PathDirection way : PathDirection.of(path)) {
       OneWay loss = way.loss();
@@ -46,7 +46,7 @@ final class DatagramChecks {
       if (loss.lost() == 0) {
         // A soft limit of 0 is "any": none was seen.
         double limit = limits.loss().soft() > 0 ? limits.loss().soft() : limits.loss().hard();
-        one = share.high() < limit ? PASS : INCONCLUSIVE;
+        one = share.high() < limit ? OK : UNKNOWN;
         reasons.add(
             way.name()
                 + ": 0 of "
@@ -57,7 +57,7 @@ final class DatagramChecks {
         boolean hard = share.low() >= limits.loss().hard();
         boolean soft = share.low() >= limits.loss().soft();
         one =
-            hard ? FAIL : soft ? WARN : share.high() >= limits.loss().soft() ? INCONCLUSIVE : PASS;
+            hard ? CRITICAL : soft ? WARNING : share.high() >= limits.loss().soft() ? UNKNOWN : OK;
         reasons.add(
             way.name()
                 + ": "
@@ -78,13 +78,14 @@ final class DatagramChecks {
         Name.LOSS,
         status,
         String.join("; ", reasons),
-        status == INCONCLUSIVE
-            ? "run longer: --duration"
-            : status == PASS
+        status == UNKNOWN
+            ? PathCheck.RUN_LONGER
+            : status == OK
                 ? ""
                 : hostDrops(path)
-                    ? "see the host's own drops first"
-                    : "check the switches, cards and tunnels in this direction");
+                    ? "Check the packets that the hosts themselves dropped: `cat"
+                        + " /proc/net/softnet_stat`"
+                    : "Check the NICs, switches and tunnels on this link for errors: `ip -s link`");
   }
 
   PathCheck burst(PathMeasurement path) {
@@ -99,16 +100,15 @@ final class DatagramChecks {
     if (burst == 0) {
       return PathCheck.pass(Name.BURST, "none");
     }
-    String text = worst.name() + ": everything was lost for " + LatencyText.of(burst);
+    String text = worst.name() + ": all packets were lost for " + LatencyText.of(burst);
     Status status = limits.burst().judge(burst);
     return PathCheck.of(
         Name.BURST,
         status,
         text,
-        status == PASS
+        status == OK
             ? ""
-            : "check for a flapping link or a changing route: TCP stays silent longer than the"
-                + " outage");
+            : "Check for a flapping link or a changing route: `ip monitor link route`");
   }
 
   PathCheck roundTrip(PathMeasurement path) {
@@ -129,39 +129,38 @@ final class DatagramChecks {
       return PathCheck.pass(Name.RTT, text);
     }
     Status status =
-        beyond(trips, limit.hard()) ? FAIL : beyond(trips, limit.soft()) ? WARN : INCONCLUSIVE;
+        beyond(trips, limit.hard()) ? CRITICAL : beyond(trips, limit.soft()) ? WARNING : UNKNOWN;
     if (path.roundTripIsOurs() && trips.quantileNanos(0.99) >= limit.soft()) {
       // Only the median is the path's.
       double median = trips.quantileNanos(0.5);
       if (median < limit.soft()) {
         return PathCheck.of(
-            Name.RTT, INCONCLUSIVE, text + ", but " + path.ownDelay(), PathCheck.FREE_PROCESSORS);
+            Name.RTT, UNKNOWN, text + ", but " + path.ownDelay(), PathCheck.FREE_CPU);
       }
-      status = median < limit.hard() ? WARN : FAIL;
+      status = median < limit.hard() ? WARNING : CRITICAL;
     }
-    if (status == INCONCLUSIVE) {
+    if (status == UNKNOWN) {
       return PathCheck.of(
           Name.RTT,
           status,
           text
-              + "; "
+              + "; too few samples ("
               + trips.count()
-              + " answers do not decide on which side of "
-              + LatencyText.of(limit.soft())
-              + " the p99 is",
-          "run longer: --duration");
+              + ") to tell whether the p99 is under "
+              + LatencyText.of(limit.soft()),
+          PathCheck.RUN_LONGER);
     }
     return PathCheck.of(
         Name.RTT,
         status,
         text
             + "; the limit is "
-            + LatencyText.of(status == FAIL ? limit.hard() : limit.soft())
+            + LatencyText.of(status == CRITICAL ? limit.hard() : limit.soft())
             + " with a heartbeat interval of "
             + LatencyText.of(timing.heartbeatNanos()),
-        status == FAIL
-            ? "move the members closer together, or give etcd a longer heartbeat interval"
-            : "etcd will work, but a little more delay makes heartbeats late");
+        status == CRITICAL
+            ? "Move the members closer together, or raise etcd's heartbeat interval."
+            : "Raise etcd's heartbeat interval if the latency grows any further.");
   }
 
   /** Whether the p99 is below a limit, with 95 %: as few over it would be rare if it were not. */
@@ -192,24 +191,26 @@ final class DatagramChecks {
         Name.CLOCK,
         status,
         text,
-        status == PASS ? "" : "let a time service (chrony, ntpd) set both clocks");
+        status == OK
+            ? ""
+            : "Turn on time synchronization on both hosts: `sudo timedatectl set-ntp true`");
   }
 
   private static PathCheck noDatagrams(Name name, PathMeasurement path) {
     if (!path.notesLost().isEmpty()) {
       return PathCheck.of(
           name,
-          INCONCLUSIVE,
-          "what " + path.to() + " noted is lost: " + path.notesLost(),
-          "find out why its listener or the connection ended, and run it again");
+          UNKNOWN,
+          "the results from " + path.to() + " were lost: " + path.notesLost(),
+          "Check why the listener exited or the connection closed, then run again.");
     }
     return PathCheck.of(
         name,
-        INCONCLUSIVE,
+        UNKNOWN,
         path.udp().up().received() > 0
-            ? path.from() + " to " + path.to() + ": datagrams arrive, but no answer comes back"
-            : "no datagram was answered",
-        "let UDP pass on the peer port while you test; etcd itself needs TCP only");
+            ? path.from() + " to " + path.to() + ": UDP packets arrive, but no response comes back"
+            : "no UDP packet got a response",
+        PathCheck.ALLOW_UDP);
   }
 
   private static boolean hostDrops(PathMeasurement path) {

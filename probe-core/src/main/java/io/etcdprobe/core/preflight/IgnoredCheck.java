@@ -36,7 +36,7 @@ public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable
                 new IllegalArgumentException(
                     "'"
                         + check
-                        + "' is no check; there are "
+                        + "' is not a check. Use one of: "
                         + WAIVABLE.stream()
                             .map(PathCheck.Name::key)
                             .collect(Collectors.joining(", "))));
@@ -47,14 +47,18 @@ public record IgnoredCheck(PathCheck.Name name, @Nullable String from, @Nullable
     int arrow = pair.indexOf('>');
     if (arrow <= 0 || arrow == pair.length() - 1) {
       throw new IllegalArgumentException(
-          "'" + text + "' names no pair; write for example '" + check + ":a>b', with the quotes");
+          "'"
+              + text
+              + "' does not name two members. Example: '"
+              + check
+              + ":a>b', with the quotes");
     }
     String from = pair.substring(0, arrow);
     String to = pair.substring(arrow + 1);
     for (String member : List.of(from, to)) {
       if (!members.contains(member)) {
         throw new IllegalArgumentException(
-            "'" + member + "' is no member; there are " + String.join(", ", members));
+            "'" + member + "' is not a member. Use one of: " + String.join(", ", members));
       }
     }
     return new IgnoredCheck(name, from, to);

@@ -18,7 +18,7 @@ public record PairReport(
 
   /** The worst status that counts. A path that was not measured is inconclusive at best. */
   public Status status() {
-    Status worst = checks.stream().map(PathCheck::counted).reduce(Status.PASS, Status::worse);
-    return path.measured() || worst == Status.FAIL ? worst : Status.INCONCLUSIVE;
+    Status worst = checks.stream().map(PathCheck::counted).reduce(Status.OK, Status::worse);
+    return path.measured() || worst == Status.CRITICAL ? worst : Status.UNKNOWN;
   }
 }

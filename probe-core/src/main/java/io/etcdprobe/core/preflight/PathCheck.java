@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param name which property
  * @param status the outcome
  * @param reason why, a sentence without a full stop
- * @param advice what to do; null if there is nothing to do
+ * @param advice what to do, in sentences with commands in backticks; null if there is nothing to do
  * @param waived whether the user excluded it
  */
 public record PathCheck(
@@ -51,14 +51,19 @@ public record PathCheck(
   }
 
   /** Advice where a host delayed the probe. */
-  static final String FREE_PROCESSORS = "free that host's processors and run it again";
+  static final String FREE_CPU = "Find what keeps that host's CPUs busy, then run again: `top`";
+
+  static final String RUN_LONGER = "Run again with a longer --duration.";
+
+  static final String ALLOW_UDP =
+      "Allow UDP on the peer port during the test. etcd itself needs only TCP.";
 
   static PathCheck of(Name name, Status status, String reason, String advice) {
     return new PathCheck(name, status, reason, advice, false);
   }
 
   static PathCheck pass(Name name, String reason) {
-    return of(name, Status.PASS, reason, "");
+    return of(name, Status.OK, reason, "");
   }
 
   /** A share, 0 to 1, as text in percent. */
@@ -73,6 +78,6 @@ public record PathCheck(
 
   /** The status that counts: a waived check passes. */
   public Status counted() {
-    return waived ? Status.PASS : status;
+    return waived ? Status.OK : status;
   }
 }

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.preflight;
 
-import static io.etcdprobe.core.common.limit.Status.FAIL;
-import static io.etcdprobe.core.common.limit.Status.INCONCLUSIVE;
-import static io.etcdprobe.core.common.limit.Status.PASS;
-import static io.etcdprobe.core.common.limit.Status.WARN;
+import static io.etcdprobe.core.common.limit.Status.CRITICAL;
+import static io.etcdprobe.core.common.limit.Status.OK;
+import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
+import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
@@ -47,9 +47,10 @@ public final class PathJudge {
       checks.add(
           PathCheck.of(
               Name.PROBE,
-              INCONCLUSIVE,
+              UNKNOWN,
               path.reachability().failure(),
-              "correct this and run it again"));
+              "Start a listener on every member, with the same token: `etcd-probe preflight listen"
+                  + " --token-file FILE`"));
       return List.copyOf(checks);
     }
     checks.add(TransferChecks.mtu(path));
@@ -67,26 +68,22 @@ public final class PathJudge {
   private PathCheck names(Lookup lookup) {
     if (!lookup.failure().isEmpty()) {
       return PathCheck.of(
-          Name.NAMES, FAIL, lookup.failure(), "add the name to the name service or to /etc/hosts");
+          Name.NAMES, CRITICAL, lookup.failure(), "Add the name to DNS or to /etc/hosts.");
     }
     long slowest = Math.max(lookup.forwardNanos(), lookup.reverseNanos());
     String lookedUp = lookup.forwardNanos() >= slowest ? "the name" : "the address";
     Status status = limits.lookup().judge(slowest);
-    if (limits.lookup().judge(lookup.forwardNanos()) != FAIL && status == FAIL) {
+    if (limits.lookup().judge(lookup.forwardNanos()) != CRITICAL && status == CRITICAL) {
       // etcd can do without the name of an address.
-      status = WARN;
+      status = WARNING;
     }
     String text =
-        slowest < 0
-            ? "no name lookup"
-            : "the name service took " + LatencyText.of(slowest) + " for " + lookedUp;
+        slowest < 0 ? "no name lookup" : "DNS took " + LatencyText.of(slowest) + " for " + lookedUp;
     return PathCheck.of(
         Name.NAMES,
         status,
         text,
-        status == PASS
-            ? ""
-            : "repair the name service: etcd may use it at each new connection with TLS");
+        status == OK ? "" : "Fix DNS, because etcd may query it for every new TLS connection.");
   }
 
   private static PathCheck ports(PathMeasurement path) {
@@ -102,13 +99,13 @@ public final class PathJudge {
     }
     return PathCheck.of(
         Name.PORTS,
-        FAIL,
+        CRITICAL,
         closed.stream()
             .map(port -> "port " + port.port() + ": " + port.failure())
             .reduce((a, b) -> a + "; " + b)
             .orElse(""),
-        "open the port in firewalls and security groups, and see that etcd-probe preflight listen"
-            + " runs there");
+        "Open the port in firewalls and security groups, and check that the listener runs: `ss"
+            + " -ltn`");
   }
 
   private PathCheck stream(PathMeasurement path) {
@@ -116,10 +113,7 @@ public final class PathJudge {
     StreamResult appends = path.tcp().appends();
     if (beats.sent() == 0 || appends.sent() == 0) {
       return PathCheck.of(
-          Name.STREAM,
-          INCONCLUSIVE,
-          "the time was too short for a message",
-          "run longer: --duration");
+          Name.STREAM, UNKNOWN, "the run was too short to send a message", PathCheck.RUN_LONGER);
     }
     String text =
         late("heartbeats", beats)
@@ -130,28 +124,25 @@ public final class PathJudge {
     Status status = limits.silence().judge(silence(path));
     boolean broken = !beats.failure().isEmpty() || !appends.failure().isEmpty();
     if (broken) {
-      status = FAIL;
-      text += "; a connection ended: " + (beats.failure() + " " + appends.failure()).strip();
+      status = CRITICAL;
+      text += "; a connection closed: " + (beats.failure() + " " + appends.failure()).strip();
     }
-    if (status != PASS
+    if (status != OK
         && !broken
         && (path.standstillNanos() >= silence(path) - limits.silence().soft()
             || (path.hostsWereBusy() && path.nothingWasLost()))) {
       return PathCheck.of(
-          Name.STREAM, INCONCLUSIVE, text + ", but " + path.ownDelay(), PathCheck.FREE_PROCESSORS);
+          Name.STREAM, UNKNOWN, text + ", but " + path.ownDelay(), PathCheck.FREE_CPU);
     }
     return PathCheck.of(
         Name.STREAM,
         status,
         text,
-        status == PASS
+        status == OK
             ? ""
-            : limits.silence().judge(beats.longestSilenceNanos()) == PASS && !broken
-                ? "only large messages are late: see mtu and bandwidth"
-                : "find what loses or holds back packets here: "
-                    + (status == FAIL
-                        ? "so long a silence makes elections"
-                        : "heartbeats are late"));
+            : limits.silence().judge(beats.longestSilenceNanos()) == OK && !broken
+                ? "Check the MTU and the bandwidth, because only large messages are late."
+                : "Find what drops or delays packets on this link: `ss -ti`");
   }
 
   private static long silence(PathMeasurement path) {
@@ -160,13 +151,12 @@ public final class PathJudge {
   }
 
   private String late(String what, StreamResult stream) {
-    return "of "
+    return number(stream.lateHeartbeat())
+        + " of "
         + stream.sent()
         + " "
         + what
-        + " "
-        + number(stream.lateHeartbeat())
-        + " came over "
+        + " were over "
         + LatencyText.of(timing.heartbeatNanos())
         + " late"
         + (stream.lateTwoHeartbeats() == 0
@@ -190,26 +180,22 @@ public final class PathJudge {
     host(path.from(), path.near(), reasons);
     host(path.to(), path.far(), reasons);
     return reasons.isEmpty()
-        ? PathCheck.pass(Name.HOST, "nothing on either host hindered")
+        ? PathCheck.pass(Name.HOST, "neither host was overloaded")
         : PathCheck.of(
             Name.HOST,
-            WARN,
+            WARNING,
             String.join("; ", reasons),
-            "correct this and run it again; the path itself may be fine");
+            "Reduce the load on the host, then run again. The link itself may be fine.");
   }
 
   private static void host(String where, HostLoad host, List<String> reasons) {
     if (host.highSteal()) {
-      reasons.add(
-          where
-              + ": the hypervisor took "
-              + PathCheck.percent(host.stealShare())
-              + " of the processors");
+      reasons.add(where + ": CPU steal was " + PathCheck.percent(host.stealShare()));
     }
     if (host.highPressure()) {
       reasons.add(
           where
-              + ": work waited for a processor "
+              + ": tasks waited for a CPU "
               + PathCheck.percent(host.cpuPressureShare())
               + " of the time (/proc/pressure/cpu)");
     }
@@ -218,12 +204,12 @@ public final class PathJudge {
           where
               + ": the kernel dropped "
               + host.softnetDropped()
-              + " packets before any socket (net.core.netdev_max_backlog)");
+              + " incoming packets (net.core.netdev_max_backlog)");
     }
     if (host.conntrackMost() > 0 && host.conntrackUsed() >= FULL * host.conntrackMost()) {
       reasons.add(
           where
-              + ": the connection table has "
+              + ": the conntrack table has "
               + host.conntrackUsed()
               + " of "
               + host.conntrackMost()

@@ -157,6 +157,6 @@ public record PathMeasurement(
     return "etcd-probe itself woke up to "
         + LatencyText.of(standstillNanos())
         + " late on one of the hosts"
-        + (hostsWereBusy() ? ", where work waits for a processor" : "");
+        + (hostsWereBusy() ? ", which is short of CPU" : "");
   }
 }

@@ -199,6 +199,6 @@ public record PathResult(
 
   /** The checks that did not pass. */
   public List<PathCheck> open() {
-    return checks.stream().filter(check -> check.status() != Status.PASS).toList();
+    return checks.stream().filter(check -> check.status() != Status.OK).toList();
   }
 }

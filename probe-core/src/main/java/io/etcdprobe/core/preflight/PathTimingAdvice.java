@@ -53,7 +53,7 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
     long heartbeat = present.heartbeat().toMillis();
     long election = present.election().toMillis();
     String reason =
-        "the present times are enough for all paths that were measured"
+        "the current timing is enough for all measured links"
             + disks.stream()
                 .map(DiskNeed::name)
                 .reduce((a, b) -> a + ", " + b)
@@ -80,13 +80,13 @@ public record PathTimingAdvice(@Nullable ElectionTiming timing, boolean changes,
     for (DiskNeed disk : disks) {
       if (disk.timing() == null) {
         return new PathTimingAdvice(
-            null, true, "no times are enough for the disk of " + disk.name());
+            null, true, "no timing is enough for the disk of " + disk.name());
       }
       if (disk.timing().heartbeat().toMillis() > heartbeat
           || disk.timing().election().toMillis() > election) {
         heartbeat = Math.max(heartbeat, disk.timing().heartbeat().toMillis());
         election = Math.max(election, disk.timing().election().toMillis());
-        reason = "the disk of " + disk.name() + " needs them";
+        reason = "the disk of " + disk.name() + " needs this timing";
       }
     }
     if (election > ElectionTiming.MAX_ELECTION.toMillis()) {

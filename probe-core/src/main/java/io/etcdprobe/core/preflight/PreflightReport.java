@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param tool what made the result
  * @param start when it began, UTC
  * @param status the worst status of the pairs that count: those to the first address of each
- *     member, which etcd will use. If one of them was not measured, it is inconclusive or fail
+ *     member, which etcd will use. If one of them was not measured, it is unknown or critical
  * @param complete whether all pairs were probed
  * @param timing the timing behind the limits
  * @param members names of the members, in the order in which they were given
@@ -44,8 +44,8 @@ public record PreflightReport(
   static Status status(List<PairReport> pairs, boolean complete) {
     List<PairReport> deciding = pairs.stream().filter(pair -> pair.index() == 0).toList();
     boolean all = complete && deciding.stream().allMatch(pair -> pair.path().measured());
-    Status worst = deciding.stream().map(PairReport::status).reduce(Status.PASS, Status::worse);
-    return all || worst == Status.FAIL ? worst : Status.INCONCLUSIVE;
+    Status worst = deciding.stream().map(PairReport::status).reduce(Status.OK, Status::worse);
+    return all || worst == Status.CRITICAL ? worst : Status.UNKNOWN;
   }
 
   /** The ports at which each member was called, with commas between them; empty if none was. */

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.preflight;
 
 import static io.etcdprobe.core.common.latency.LatencyText.significant;
-import static io.etcdprobe.core.common.limit.Status.FAIL;
-import static io.etcdprobe.core.common.limit.Status.INCONCLUSIVE;
-import static io.etcdprobe.core.common.limit.Status.PASS;
-import static io.etcdprobe.core.common.limit.Status.WARN;
+import static io.etcdprobe.core.common.limit.Status.CRITICAL;
+import static io.etcdprobe.core.common.limit.Status.OK;
+import static io.etcdprobe.core.common.limit.Status.UNKNOWN;
+import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
@@ -44,9 +44,9 @@ final class TransferChecks {
           advised = smaller(advised, mtu.pathBytes());
           reasons.add(
               way.name()
-                  + ": the interface has "
+                  + ": the interface MTU is "
                   + mtu.interfaceBytes()
-                  + ", the path "
+                  + ", the path MTU "
                   + mtu.pathBytes()
                   + ", reported by a router or set in a route"
                   + (stuck ? "; a request of 1.5 MB over TCP did not get through" : ""));
@@ -59,7 +59,7 @@ final class TransferChecks {
               way.name()
                   + ": packets over "
                   + mtu.pathBytes()
-                  + " bytes vanish (the interface has "
+                  + " bytes are dropped (interface MTU "
                   + mtu.interfaceBytes()
                   + ")"
                   + (stuck
@@ -69,7 +69,7 @@ final class TransferChecks {
         case UNKNOWN ->
             reasons.add(
                 way.name()
-                    + ": no datagram passes, so the path's MTU is unknown"
+                    + ": UDP is blocked, so the path MTU is unknown"
                     + (stuck ? "" : "; TCP gets through"));
       }
     }
@@ -81,20 +81,20 @@ final class TransferChecks {
     boolean unknown =
         path.capacity().mtuUp().kind() == PathMtu.Kind.UNKNOWN
             || path.capacity().mtuDown().kind() == PathMtu.Kind.UNKNOWN;
-    Status status = hole ? FAIL : narrow ? WARN : unknown ? INCONCLUSIVE : PASS;
+    Status status = hole ? CRITICAL : narrow ? WARNING : unknown ? UNKNOWN : OK;
     return PathCheck.of(
         Name.MTU,
         status,
         String.join("; ", reasons),
         advised > 0
-            ? "set the MTU of the interfaces to "
+            ? "Set the MTU of the interfaces to "
                 + advised
-                + "; until then net.ipv4.tcp_mtu_probing=1 on both hosts helps"
+                + ". Until then, run this on both hosts: `sudo sysctl net.ipv4.tcp_mtu_probing=1`"
                 + (reported
-                    ? "; if you have just changed it: ip route flush cache on both hosts, as the"
-                        + " kernel remembers the path's MTU for 10 minutes"
+                    ? " If you just changed the MTU, clear the cached one: `sudo ip route flush"
+                        + " cache`"
                     : "")
-            : unknown ? "let UDP pass on the peer port" : "");
+            : unknown ? PathCheck.ALLOW_UDP : "");
   }
 
   private static int smaller(int advised, int bytes) {
@@ -108,13 +108,10 @@ final class TransferChecks {
       if (!way.request().complete() && way.mtu().kind() != PathMtu.Kind.SILENT) {
         return PathCheck.of(
             Name.BANDWIDTH,
-            FAIL,
+            CRITICAL,
             way.name() + ": a request of 1.5 MB did not get through within 5s",
-            "find what slows this way down: a narrow link, loss, or a card that drops large"
-                + " segments (ethtool -K)"
-                + (way.mtu().kind() == PathMtu.Kind.UNKNOWN
-                    ? "; or large packets vanish: try a smaller MTU"
-                    : ""));
+            "Check this link for low bandwidth, packet loss, or a NIC that drops large segments."
+                + (way.mtu().kind() == PathMtu.Kind.UNKNOWN ? " Also try a smaller MTU." : ""));
       }
     }
     if (up.equals(Transfer.SKIPPED) && down.equals(Transfer.SKIPPED)) {
@@ -123,28 +120,24 @@ final class TransferChecks {
     }
     if (up.nanos() == 0 || down.nanos() == 0) {
       return PathCheck.of(
-          Name.BANDWIDTH, INCONCLUSIVE, "not measured: no bulk transfer went through", "");
+          Name.BANDWIDTH, UNKNOWN, "not measured: no bulk transfer went through", "");
     }
     double least = Math.min(up.bytesPerSecond(), down.bytesPerSecond());
     Status status =
-        least < limits.bandwidth().hard() ? FAIL : least < limits.bandwidth().soft() ? WARN : PASS;
-    String rates = rate(up) + " there, " + rate(down) + " back";
+        least < limits.bandwidth().hard()
+            ? CRITICAL
+            : least < limits.bandwidth().soft() ? WARNING : OK;
+    String rates = rate(up) + " out, " + rate(down) + " back";
     // A busy host may not keep up with a fast link. That does not explain a very low rate.
-    if (status == WARN && path.hostsWereBusy()) {
+    if (status == WARNING && path.hostsWereBusy()) {
       return PathCheck.of(
-          Name.BANDWIDTH,
-          INCONCLUSIVE,
-          rates + ", but a host was short of processor time",
-          PathCheck.FREE_PROCESSORS);
+          Name.BANDWIDTH, UNKNOWN, rates + ", but a host was short of CPU", PathCheck.FREE_CPU);
     }
     return PathCheck.of(
         Name.BANDWIDTH,
         status,
         rates + "; " + snapshot(2, least) + ", " + snapshot(8, least),
-        status == PASS
-            ? ""
-            : "a member that joins or falls behind loads the link for so long; keep the database"
-                + " small or the link faster");
+        status == OK ? "" : "Use a faster link, or keep the database small.");
   }
 
   private static String snapshot(int gibibytes, double bytesPerSecond) {
@@ -162,29 +155,23 @@ final class TransferChecks {
     List<String> reasons = new ArrayList<>();
     long corrupted = path.tcp().heartbeats().corrupted() + path.tcp().appends().corrupted();
     if (corrupted > 0) {
-      reasons.add(
-          corrupted
-              + " messages over TCP arrived with another content than was sent, or their answers");
+      reasons.add(corrupted + " TCP messages or their responses were corrupted");
     }
     for (PathDirection way : PathDirection.of(path)) {
       if (way.loss().corrupted() > 0) {
-        reasons.add(
-            way.name()
-                + ": "
-                + way.loss().corrupted()
-                + " datagrams arrived with another content than was sent");
+        reasons.add(way.name() + ": " + way.loss().corrupted() + " UDP packets were corrupted");
       }
       if (!way.request().intact() || !way.bulk().intact()) {
-        reasons.add(way.name() + ": a TCP transfer arrived with another content than was sent");
+        reasons.add(way.name() + ": a TCP transfer was corrupted");
       }
     }
     return reasons.isEmpty()
-        ? PathCheck.pass(Name.INTEGRITY, "all arrived as it was sent")
+        ? PathCheck.pass(Name.INTEGRITY, "no data was corrupted")
         : PathCheck.of(
             Name.INTEGRITY,
-            FAIL,
+            CRITICAL,
             String.join("; ", reasons),
-            "a card, its driver or the hypervisor spoils data: switch off its offloads (ethtool -K)"
-                + " and update it before etcd runs here");
+            "Turn off the NIC's offloads with ethtool -K, and update its driver or the"
+                + " hypervisor.");
   }
 }

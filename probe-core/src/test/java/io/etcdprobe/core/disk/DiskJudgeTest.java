@@ -34,16 +34,14 @@ class DiskJudgeTest {
   void shouldPassAFastDiskAndSayByHowMuch() {
     Verdict verdict = judge(new Evidence());
 
-    assertThat(verdict.status()).isEqualTo(Status.PASS);
+    assertThat(verdict.status()).isEqualTo(Status.OK);
     assertThat(verdict.confidence()).isBetween(0.95, 1.0);
     assertThat(verdict.summary())
-        .isEqualTo(
-            "etcd will see an fdatasync p99 of 500µs here, 20 times below the bound of 10ms, and"
-                + " it was not stalled once in 60s");
+        .isEqualTo("disk is fast enough for etcd: fsync p99 is 500µs (limit 10ms)");
   }
 
   @ParameterizedTest
-  @CsvSource({"9,PASS", "11,WARN", "49,WARN", "51,FAIL"})
+  @CsvSource({"9,OK", "11,WARNING", "49,WARNING", "51,CRITICAL"})
   void shouldHoldTheP99AgainstBothLimits(int millis, Status status) {
     assertThat(
             reason(judge(new Evidence().fsync(9000, millis * MILLI)), Bound.WAL_FSYNC_P99).status())
@@ -51,7 +49,7 @@ class DiskJudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"24,PASS", "26,WARN", "101,FAIL"})
+  @CsvSource({"24,OK", "26,WARNING", "101,CRITICAL"})
   void shouldHoldTheCommitsAgainstBothLimits(int millis, Status status) {
     Verdict verdict = judge(new Evidence().commit(600, millis * MILLI));
 
@@ -59,7 +57,7 @@ class DiskJudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.9,PASS", "2.1,WARN", "21,FAIL"})
+  @CsvSource({"0.9,OK", "2.1,WARNING", "21,CRITICAL"})
   void shouldHoldSequentialWritesAgainstBothLimits(double millis, Status status) {
     assertThat(
             reason(
@@ -70,7 +68,7 @@ class DiskJudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"99,PASS", "101,WARN", "899,WARN", "900,FAIL", "5000,FAIL"})
+  @CsvSource({"99,OK", "101,WARNING", "899,WARNING", "900,CRITICAL", "5000,CRITICAL"})
   void shouldHoldTheLongestStallAgainstTheClustersTiming(int millis, Status status) {
     assertThat(
             reason(judge(new Evidence().stall(millis * MILLI, StallOrigin.DISK)), Bound.STALL)
@@ -82,10 +80,10 @@ class DiskJudgeTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "150|beyond H = 100ms, a leader's heartbeats can be late",
-        "250|beyond 2H = 200ms, a leader's heartbeats are late",
-        "1200|beyond (E-1)H = 900ms, a leader can lose its leadership (44% with three members)",
-        "2000|beyond (2E-1)H = 1.9s, a leader loses its leadership"
+        "150|disk stalled for 150ms, long enough to delay heartbeats",
+        "899|disk stalled for 899ms, long enough to delay heartbeats",
+        "900|disk stalled for 900ms, long enough to trigger an election",
+        "2000|disk stalled for 2s, long enough to trigger an election"
       })
   void shouldSayWhatAStallDoesToALeader(int millis, String meaning) {
     assertThat(
@@ -100,18 +98,15 @@ class DiskJudgeTest {
     Evidence slow = new Evidence().fsync(600, 80 * MILLI);
     Verdict verdict = judge(slow.throttled(0.41));
 
-    assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
     assertThat(verdict.summary())
-        .startsWith("fdatasync p99 is 80ms")
-        .endsWith(
-            "beyond 50ms; but for up to 41% of the time etcd-probe stood still, as its control"
-                + " group had no processor time left: raise that limit (cpu.max, a container's CPU"
-                + " limit) and measure again");
-    assertThat(judge(slow.throttled(0.009)).status()).isEqualTo(Status.FAIL);
-    assertThat(judge(new Evidence().throttled(0.41)).status()).isEqualTo(Status.PASS);
+        .startsWith("a CPU limit paused etcd-probe up to 41% of the time")
+        .endsWith("fsync p99 is 80ms (limit 10ms)");
+    assertThat(judge(slow.throttled(0.009)).status()).isEqualTo(Status.CRITICAL);
+    assertThat(judge(new Evidence().throttled(0.41)).status()).isEqualTo(Status.OK);
     assertThat(judge(new Evidence().throttled(0.41).stall(2000 * MILLI, StallOrigin.DISK)).status())
         .as("a stall has an origin of its own")
-        .isEqualTo(Status.FAIL);
+        .isEqualTo(Status.CRITICAL);
   }
 
   /** A spinning disk in such a container: a fiftieth of the time does not make 80 ms of 50 ms. */
@@ -119,13 +114,13 @@ class DiskJudgeTest {
   void shouldBlameADiskThatIsTooSlowWithoutTheLostTimeToo() {
     Evidence spinning = new Evidence().fsync(600, 80 * MILLI).commit(200, 300 * MILLI);
 
-    assertThat(judge(spinning.throttled(0.02)).status()).isEqualTo(Status.FAIL);
+    assertThat(judge(spinning.throttled(0.02)).status()).isEqualTo(Status.CRITICAL);
     assertThat(judge(new Evidence().fsync(600, 20 * MILLI).throttled(0.02)).status())
-        .isEqualTo(Status.WARN);
+        .isEqualTo(Status.WARNING);
     assertThat(judge(new Evidence().rate(backToBack(25 * MILLI)).throttled(0.02)).status())
-        .isEqualTo(Status.FAIL);
+        .isEqualTo(Status.CRITICAL);
     assertThat(judge(new Evidence().rate(backToBack(25 * MILLI)).throttled(0.41)).status())
-        .isEqualTo(Status.INCONCLUSIVE);
+        .isEqualTo(Status.UNKNOWN);
   }
 
   @Test
@@ -133,10 +128,9 @@ class DiskJudgeTest {
     Verdict verdict = judge(new Evidence().stall(2000 * MILLI, StallOrigin.PROBE));
     Reason reason = reason(verdict, Bound.STALL);
 
-    assertThat(verdict.summary())
-        .endsWith("and no stall of the disk or the host reached the limit of 100ms in 60s");
-    assertThat(reason.status()).isEqualTo(Status.PASS);
-    assertThat(reason.text()).contains("1 more of this process's own");
+    assertThat(verdict.status()).isEqualTo(Status.OK);
+    assertThat(reason.status()).isEqualTo(Status.OK);
+    assertThat(reason.text()).endsWith("not counting 1 pause of etcd-probe itself");
   }
 
   @Test
@@ -144,8 +138,8 @@ class DiskJudgeTest {
     Reason reason =
         reason(judge(new Evidence().stall(2000 * MILLI, StallOrigin.HOST)), Bound.STALL);
 
-    assertThat(reason.status()).isEqualTo(Status.FAIL);
-    assertThat(reason.text()).contains("the whole host stood still");
+    assertThat(reason.status()).isEqualTo(Status.CRITICAL);
+    assertThat(reason.text()).startsWith("host paused for 2s");
   }
 
   @Test
@@ -153,8 +147,8 @@ class DiskJudgeTest {
     Verdict verdict = judge(new Evidence().fsync(100, MILLI));
     Reason reason = reason(verdict, Bound.WAL_FSYNC_P99);
 
-    assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(reason.text()).contains("100 samples do not decide").contains("run --duration");
+    assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(reason.text()).contains("too few samples (100)");
     assertThat(reason.decision()).isNotNull();
     assertThat(reason.decision().runLongerNanos()).isGreaterThan(60_000 * MILLI);
   }
@@ -167,7 +161,7 @@ class DiskJudgeTest {
     int enough = (int) (100.0 * asked.runLongerNanos() / tooShort.measured);
 
     assertThat(reason(judge(new Evidence().fsync(enough, MILLI)), Bound.WAL_FSYNC_P99).status())
-        .isEqualTo(Status.PASS);
+        .isEqualTo(Status.OK);
   }
 
   @Test
@@ -177,8 +171,9 @@ class DiskJudgeTest {
     histogram.recordValueWithCount(29_800_000, 1);
     Reason reason = reason(judge(new Evidence().commit(histogram)), Bound.BACKEND_COMMIT_P99);
 
-    assertThat(reason.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(reason.text()).contains("99 samples do not decide").contains("; run --duration 5m");
+    assertThat(reason.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(reason.text()).contains("too few samples (99)");
+    assertThat(reason.decision().runLongerNanos()).isBetween(240_000 * MILLI, 300_000 * MILLI);
   }
 
   @Property(tries = 500)
@@ -201,14 +196,14 @@ class DiskJudgeTest {
             LatencyProfile.watched(histogram, 0, 1),
             BOUNDS.backendCommitP99(),
             measuredSeconds * 1000L * MILLI,
-            Status.INCONCLUSIVE);
+            Status.UNKNOWN);
 
-    assertThat(reason.text()).doesNotContain("close to the limit");
-    if (reason.status() == Status.INCONCLUSIVE) {
-      assertThat(reason.text()).contains("run --duration");
+    assertThat(reason.text()).doesNotContain("too close");
+    if (reason.status() == Status.UNKNOWN) {
+      assertThat(reason.decision().runLongerNanos()).isNotNull();
     }
     if (samples < 382) {
-      assertThat(reason.status()).isNotEqualTo(Status.PASS);
+      assertThat(reason.status()).isNotEqualTo(Status.OK);
     }
   }
 
@@ -219,8 +214,9 @@ class DiskJudgeTest {
     histogram.recordValueWithCount(20 * MILLI, 100);
     Reason reason = reason(judge(new Evidence().fsync(histogram)), Bound.WAL_FSYNC_P99);
 
-    assertThat(reason.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(reason.text()).contains("close to the limit");
+    assertThat(reason.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(reason.text()).contains("too close to the 10ms limit");
+    assertThat(reason.decision().decidable()).isFalse();
   }
 
   @Test
@@ -240,8 +236,8 @@ class DiskJudgeTest {
             Map.of());
     Verdict verdict = DiskJudge.judge(nothing, BOUNDS, TIMING, 3);
 
-    assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(verdict.reasons()).allMatch(reason -> reason.status() == Status.INCONCLUSIVE);
+    assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(verdict.reasons()).allMatch(reason -> reason.status() == Status.UNKNOWN);
     assertThat(DiskJudge.forecast(nothing, TIMING, 3)).isNull();
   }
 
@@ -250,7 +246,27 @@ class DiskJudgeTest {
     Verdict verdict =
         judge(new Evidence().fsync(9000, 80 * MILLI).stall(2000 * MILLI, StallOrigin.DISK));
 
-    assertThat(verdict.summary()).startsWith("one stall of 2s").endsWith(", and 1 more");
+    assertThat(verdict.summary()).startsWith("disk stalled for 2s");
+  }
+
+  @Test
+  void judgesAVerySlowDiskByItsFewSamples() {
+    Evidence few = new Evidence().fsync(2, 1500 * MILLI).stall(1500 * MILLI, StallOrigin.DISK);
+    Evidence fastBefore = new Evidence().fsync(20, MILLI).stall(1500 * MILLI, StallOrigin.DISK);
+
+    assertThat(reason(judge(few), Bound.WAL_FSYNC_P99).status()).isEqualTo(Status.CRITICAL);
+    assertThat(reason(judge(fastBefore), Bound.WAL_FSYNC_P99).status()).isEqualTo(Status.UNKNOWN);
+  }
+
+  @Test
+  void blamesBusyCpusOnlyForSlowWrites() {
+    Verdict slow = DiskJudge.withBusyCpus(judge(new Evidence().fsync(9000, 30 * MILLI)));
+    Verdict tooShort = judge(new Evidence().fsync(100, MILLI));
+
+    assertThat(slow.status()).isEqualTo(Status.WARNING);
+    assertThat(slow.summary())
+        .isEqualTo("busy CPUs slowed the writes: fsync p99 is 30ms (limit 10ms)");
+    assertThat(DiskJudge.withBusyCpus(tooShort)).isEqualTo(tooShort);
   }
 
   @Test
@@ -270,16 +286,15 @@ class DiskJudgeTest {
   void shouldNotPassADiskWhoseWritesWereOnlyPaced() {
     Verdict verdict = judge(new Evidence().rate(null));
 
-    assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(verdict.summary()).contains("were not measured");
+    assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(verdict.summary()).contains("before it measured the write rate");
   }
 
   @Test
-  void shouldSayWhatIsNotKnownWithoutTheBurst() {
+  void doesNotJudgeTheWriteRateWithoutTheBurst() {
     Verdict verdict = judge(new Evidence().withoutBurst());
 
-    assertThat(verdict.status()).isEqualTo(Status.PASS);
-    assertThat(verdict.summary()).endsWith("a cap on writes would not show without the burst");
+    assertThat(verdict.status()).isEqualTo(Status.OK);
     assertThat(verdict.reasons()).noneMatch(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS);
   }
 
@@ -295,17 +310,17 @@ class DiskJudgeTest {
     Reason reason =
         reason(judge(new Evidence().rate(writes.rate(10_000 * MILLI))), Bound.SEQUENTIAL_IOPS);
 
-    assertThat(reason.status()).isEqualTo(Status.WARN);
+    assertThat(reason.status()).isEqualTo(Status.WARNING);
     assertThat(reason.text())
-        .startsWith("300 durable sequential writes per second")
-        .endsWith("3000 per second in the first 3s, as where a disk lets bursts through");
+        .startsWith("300 sequential writes/s")
+        .endsWith("down from 3000 in the first 3s");
   }
 
   @Test
   void shouldWarnOfATargetWhateverItsSpeed() {
     Verdict verdict = judge(new Evidence().warning("memory, lost at reboot"));
 
-    assertThat(verdict.status()).isEqualTo(Status.WARN);
+    assertThat(verdict.status()).isEqualTo(Status.WARNING);
     assertThat(verdict.summary()).isEqualTo("memory, lost at reboot");
   }
 
@@ -313,8 +328,8 @@ class DiskJudgeTest {
   void shouldFailADiskThatAnswersWithAnError() {
     Verdict verdict = judge(new Evidence().ioError("fdatasync failed with EIO"));
 
-    assertThat(verdict.status()).isEqualTo(Status.FAIL);
-    assertThat(verdict.summary()).startsWith("fdatasync failed with EIO: etcd ends itself");
+    assertThat(verdict.status()).isEqualTo(Status.CRITICAL);
+    assertThat(verdict.summary()).isEqualTo("fdatasync failed with EIO");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.forecast.StallHistory;
@@ -46,7 +47,7 @@ class EarlyBurstTest {
         end.durable(fsyncNanos);
       }
       if (end.due(0, commits * 100 * MILLI)) {
-        assertThat(end.certain()).containsEntry(Bound.BACKEND_COMMIT_P99, Status.PASS);
+        assertThat(end.certain()).containsEntry(Bound.BACKEND_COMMIT_P99, Status.OK);
         return commits;
       }
     }
@@ -236,8 +237,13 @@ class EarlyBurstTest {
     commits.recordValueWithCount(2 * MILLI, 62);
 
     assertThat(judgedByFew(commits))
-        .extracting(Reason::text)
-        .contains("bbolt commit p99 is 2ms (95%: 2ms to 16ms), within 25ms");
+        .filteredOn(reason -> reason.bound() == Bound.BACKEND_COMMIT_P99)
+        .singleElement()
+        .satisfies(reason -> {
+          assertThat(reason.status()).isEqualTo(Status.OK);
+          assertThat(LatencyText.of(reason.decision().low())).isEqualTo("2ms");
+          assertThat(LatencyText.of(reason.decision().high())).isEqualTo("16ms");
+        });
   }
 
   /** A commit may end between the last look and the end of the run. */
@@ -250,8 +256,8 @@ class EarlyBurstTest {
     assertThat(judgedByFew(commits))
         .filteredOn(reason -> reason.bound() == Bound.BACKEND_COMMIT_P99)
         .singleElement()
-        .satisfies(reason -> assertThat(reason.status()).isEqualTo(Status.INCONCLUSIVE))
-        .satisfies(reason -> assertThat(reason.text()).contains("63 samples do not decide"));
+        .satisfies(reason -> assertThat(reason.status()).isEqualTo(Status.UNKNOWN))
+        .satisfies(reason -> assertThat(reason.text()).contains("too few samples (63)"));
   }
 
   /** Judges commits of which few were enough to pass, beside quick fdatasyncs. */
@@ -270,7 +276,7 @@ class EarlyBurstTest {
             7 * SECOND,
             List.of(),
             null,
-            Map.of(Bound.WAL_FSYNC_P99, Status.PASS, Bound.BACKEND_COMMIT_P99, Status.PASS));
+            Map.of(Bound.WAL_FSYNC_P99, Status.OK, Bound.BACKEND_COMMIT_P99, Status.OK));
 
     return DiskJudge.judge(evidence, BOUNDS, ElectionTiming.DEFAULT, 3).reasons();
   }

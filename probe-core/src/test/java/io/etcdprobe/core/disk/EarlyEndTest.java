@@ -148,7 +148,7 @@ class EarlyEndTest {
     commits(EarlyEnd.FEWEST, 3 * MILLI);
 
     end.due(0, MINUTE);
-    assertThat(end.certain()).doesNotContainEntry(Bound.WAL_FSYNC_P99, Status.PASS);
+    assertThat(end.certain()).doesNotContainEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
   /** The tests hold over all looks together, so what comes while the run ends changes nothing. */
@@ -160,8 +160,8 @@ class EarlyEndTest {
     commits(1, 30 * MILLI);
 
     assertThat(end.certain())
-        .containsEntry(Bound.BACKEND_COMMIT_P99, Status.PASS)
-        .containsEntry(Bound.WAL_FSYNC_P99, Status.PASS);
+        .containsEntry(Bound.BACKEND_COMMIT_P99, Status.OK)
+        .containsEntry(Bound.WAL_FSYNC_P99, Status.OK);
   }
 
   /** At 150 writes a second a disk is as quick below its cap as without one. */
@@ -186,6 +186,6 @@ class EarlyEndTest {
       writes.add(i * MILLI, MILLI);
     }
     assertThat(fast.due(0, 6_000 * MILLI)).isTrue();
-    assertThat(fast.certain()).containsEntry(Bound.SEQUENTIAL_IOPS, Status.PASS);
+    assertThat(fast.certain()).containsEntry(Bound.SEQUENTIAL_IOPS, Status.OK);
   }
 }

@@ -29,7 +29,7 @@ class PathJudgeTest {
 
     assertThat(checks).hasSize(Name.values().length - 1);
     assertThat(checks)
-        .allSatisfy(check -> assertThat(check.status()).as(check.reason()).isEqualTo(Status.PASS));
+        .allSatisfy(check -> assertThat(check.status()).as(check.reason()).isEqualTo(Status.OK));
   }
 
   @Test
@@ -39,8 +39,8 @@ class PathJudgeTest {
     path.requestDown = Transfer.NONE;
 
     PathCheck mtu = check(path, Name.MTU);
-    assertThat(mtu.status()).isEqualTo(Status.FAIL);
-    assertThat(mtu.reason()).startsWith("b to a: packets over 1450 bytes vanish");
+    assertThat(mtu.status()).isEqualTo(Status.CRITICAL);
+    assertThat(mtu.reason()).startsWith("b to a: packets over 1450 bytes are dropped");
     assertThat(mtu.advice())
         .contains("to 1450", "tcp_mtu_probing=1")
         .doesNotContain("ip route flush cache");
@@ -52,13 +52,12 @@ class PathJudgeTest {
     path.up = new PathMtu(1500, 1400, PathMtu.Kind.REPORTED);
 
     PathCheck mtu = check(path, Name.MTU);
-    assertThat(mtu.status()).isEqualTo(Status.WARN);
+    assertThat(mtu.status()).isEqualTo(Status.WARNING);
     assertThat(mtu.reason())
         .isEqualTo(
-            "a to b: the interface has 1500, the path 1400, reported by a router or set in a"
+            "a to b: the interface MTU is 1500, the path MTU 1400, reported by a router or set in a"
                 + " route");
-    assertThat(mtu.advice())
-        .contains("if you have just changed it: ip route flush cache on both hosts");
+    assertThat(mtu.advice()).contains("`sudo ip route flush cache`");
   }
 
   @Test
@@ -66,9 +65,9 @@ class PathJudgeTest {
     Traces.Builder path = Traces.path();
     path.requestUp = Transfer.NONE;
 
-    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.PASS);
+    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.OK);
     PathCheck bandwidth = check(path, Name.BANDWIDTH);
-    assertThat(bandwidth.status()).isEqualTo(Status.FAIL);
+    assertThat(bandwidth.status()).isEqualTo(Status.CRITICAL);
     assertThat(bandwidth.reason())
         .isEqualTo("a to b: a request of 1.5 MB did not get through within 5s");
     assertThat(bandwidth.advice()).doesNotContain("MTU");
@@ -80,9 +79,8 @@ class PathJudgeTest {
     path.up = PathMtu.unknown(1500);
     path.requestUp = Transfer.NONE;
 
-    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(check(path, Name.BANDWIDTH).advice())
-        .endsWith("; or large packets vanish: try a smaller MTU");
+    assertThat(check(path, Name.MTU).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(check(path, Name.BANDWIDTH).advice()).endsWith("Also try a smaller MTU.");
   }
 
   @Test
@@ -90,8 +88,8 @@ class PathJudgeTest {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> k >= 1000 && k < 1050, k -> false);
 
-    assertThat(check(path, Name.LOSS).status()).as("one event").isEqualTo(Status.WARN);
-    assertThat(check(path, Name.BURST).status()).as("500ms").isEqualTo(Status.WARN);
+    assertThat(check(path, Name.LOSS).status()).as("one event").isEqualTo(Status.WARNING);
+    assertThat(check(path, Name.BURST).status()).as("500ms").isEqualTo(Status.WARNING);
   }
 
   @Test
@@ -100,22 +98,22 @@ class PathJudgeTest {
     path.udp = Traces.udp(3000, k -> false, k -> true);
 
     assertThat(check(path, Name.LOSS).reason())
-        .isEqualTo("a to b: datagrams arrive, but no answer comes back");
+        .isEqualTo("a to b: UDP packets arrive, but no response comes back");
   }
 
   @Test
   void shouldFailALossOnlyWhenItsIntervalIsBeyondTheLimit() {
     Traces.Builder path = Traces.path();
     path.udp = Traces.udp(3000, k -> k % 300 == 0, k -> false);
-    assertThat(check(path, Name.LOSS).status()).as("10 of 3000").isEqualTo(Status.WARN);
+    assertThat(check(path, Name.LOSS).status()).as("10 of 3000").isEqualTo(Status.WARNING);
 
     path.udp = Traces.udp(3000, k -> k % 30 == 0, k -> false);
-    assertThat(check(path, Name.LOSS).status()).as("100 of 3000").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.LOSS).status()).as("100 of 3000").isEqualTo(Status.CRITICAL);
     assertThat(check(path, Name.LOSS).reason()).contains("a to b: 100 of 3000 lost, 3.33%");
 
     path.udp = Traces.whole(100);
     PathCheck few = check(path, Name.LOSS);
-    assertThat(few.status()).as("0 of 100 may be 3%%").isEqualTo(Status.INCONCLUSIVE);
+    assertThat(few.status()).as("0 of 100 may be 3%%").isEqualTo(Status.UNKNOWN);
     assertThat(few.reason()).contains("0 of 100 lost, at most 2.95%");
   }
 
@@ -125,8 +123,8 @@ class PathJudgeTest {
     path.udp = Traces.udp(3000, k -> false, k -> k >= 1000 && k < 1061);
 
     PathCheck burst = check(path, Name.BURST);
-    assertThat(burst.status()).isEqualTo(Status.FAIL);
-    assertThat(burst.reason()).isEqualTo("b to a: everything was lost for 610ms");
+    assertThat(burst.status()).isEqualTo(Status.CRITICAL);
+    assertThat(burst.reason()).isEqualTo("b to a: all packets were lost for 610ms");
   }
 
   @Test
@@ -142,8 +140,8 @@ class PathJudgeTest {
     path.beats = Traces.stream(30_100 * MILLI, after);
     path.far = new HostLoad(0, 0, 0, 0, 0, 0, 0, 0, 650 * MILLI, MILLI / 10);
 
-    assertThat(check(path, Name.BURST).status()).as("lost is lost").isEqualTo(Status.FAIL);
-    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.BURST).status()).as("lost is lost").isEqualTo(Status.CRITICAL);
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.UNKNOWN);
     assertThat(check(path, Name.STREAM).reason())
         .contains("etcd-probe itself woke up to 650ms late");
   }
@@ -153,12 +151,12 @@ class PathJudgeTest {
     Traces.Builder path = Traces.path();
     path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
 
-    assertThat(check(path, Name.RTT).status()).as("2%% of 80ms").isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.RTT).status()).as("2%% of 80ms").isEqualTo(Status.CRITICAL);
     path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
     PathCheck ours = check(path, Name.RTT);
-    assertThat(ours.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(ours.status()).isEqualTo(Status.UNKNOWN);
     assertThat(ours.reason()).contains("etcd-probe itself woke up to 100ms late");
-    assertThat(check(path, Name.HOST).reason()).contains("a: work waited for a processor 90%");
+    assertThat(check(path, Name.HOST).reason()).contains("a: tasks waited for a CPU 90%");
   }
 
   @Test
@@ -174,12 +172,12 @@ class PathJudgeTest {
     // One waking in a thousand was late: neither its p99 nor its longest explains the silence.
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 70 * MILLI, MILLI / 10);
 
-    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(check(path, Name.RTT).reason()).endsWith("where work waits for a processor");
-    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(check(path, Name.RTT).reason()).endsWith("which is short of CPU");
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.UNKNOWN);
     path.far = new HostLoad(0, 0.1, 0, 0, 0, 0, 0, 0, 70 * MILLI, MILLI / 10);
-    assertThat(check(path, Name.RTT).status()).as("idle hosts").isEqualTo(Status.FAIL);
-    assertThat(check(path, Name.STREAM).status()).as("idle hosts").isEqualTo(Status.WARN);
+    assertThat(check(path, Name.RTT).status()).as("idle hosts").isEqualTo(Status.CRITICAL);
+    assertThat(check(path, Name.STREAM).status()).as("idle hosts").isEqualTo(Status.WARNING);
   }
 
   @Test
@@ -188,9 +186,9 @@ class PathJudgeTest {
     path.udp = Traces.late(3000, k -> k % 50 == 0, 80 * MILLI);
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 20 * MILLI, MILLI / 10);
 
-    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(check(path, Name.RTT).reason()).endsWith("where work waits for a processor");
-    assertThat(check(path, Name.HOST).reason()).startsWith("b: work waited for a processor 90%");
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(check(path, Name.RTT).reason()).endsWith("which is short of CPU");
+    assertThat(check(path, Name.HOST).reason()).startsWith("b: tasks waited for a CPU 90%");
   }
 
   @Test
@@ -199,9 +197,9 @@ class PathJudgeTest {
     path.udp = Traces.late(3000, k -> true, 50 * MILLI);
     path.near = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, 100 * MILLI, 60 * MILLI);
 
-    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.WARN);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.WARNING);
     path.udp = Traces.late(3000, k -> true, 70 * MILLI);
-    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
@@ -209,9 +207,9 @@ class PathJudgeTest {
     Traces.Builder path = Traces.path();
     path.bulk = Transfer.SKIPPED;
 
-    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.PASS);
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.OK);
     path.requestUp = Transfer.NONE;
-    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
@@ -224,7 +222,7 @@ class PathJudgeTest {
     assertThat(checks)
         .extracting(PathCheck::name)
         .containsExactly(Name.NAMES, Name.PORTS, Name.PROBE);
-    assertThat(checks.get(1).status()).isEqualTo(Status.FAIL);
+    assertThat(checks.get(1).status()).isEqualTo(Status.CRITICAL);
     assertThat(checks.get(1).reason()).isEqualTo("port 2380: nothing listens there");
   }
 
@@ -250,7 +248,7 @@ class PathJudgeTest {
             0,
             0,
             -91_000_000_000L);
-    assertThat(check(path, Name.CLOCK).status()).isEqualTo(Status.WARN);
+    assertThat(check(path, Name.CLOCK).status()).isEqualTo(Status.WARNING);
     assertThat(check(path, Name.CLOCK).reason()).startsWith("the other clock is 90s behind");
   }
 
@@ -260,8 +258,8 @@ class PathJudgeTest {
     path.requestUp = new Transfer(3 << 19, MILLI, true, false);
 
     PathCheck integrity = check(path, Name.INTEGRITY);
-    assertThat(integrity.status()).isEqualTo(Status.FAIL);
-    assertThat(integrity.reason()).startsWith("a to b: a TCP transfer arrived");
+    assertThat(integrity.status()).isEqualTo(Status.CRITICAL);
+    assertThat(integrity.reason()).startsWith("a to b: a TCP transfer was corrupted");
   }
 
   @Test
@@ -270,9 +268,9 @@ class PathJudgeTest {
     path.bulk = new Transfer(25_000_000, 2_000_000_000, true, true);
 
     PathCheck bandwidth = check(path, Name.BANDWIDTH);
-    assertThat(bandwidth.status()).isEqualTo(Status.WARN);
+    assertThat(bandwidth.status()).isEqualTo(Status.WARNING);
     assertThat(bandwidth.reason())
-        .contains("12.5 MB/s there", "a snapshot of 2 GiB takes 2m52s", "8 GiB takes 11m30s");
+        .contains("12.5 MB/s out", "a snapshot of 2 GiB takes 2m52s", "8 GiB takes 11m27s");
   }
 
   @Test
@@ -281,10 +279,10 @@ class PathJudgeTest {
     path.far = new HostLoad(0, 0.9, 0, 0, 0, 0, 0, 0, MILLI, MILLI / 10);
     path.bulk = new Transfer(130_000_000, 2_000_000_000, true, true);
 
-    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(check(path, Name.BANDWIDTH).reason()).contains("65 MB/s there", "processor time");
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(check(path, Name.BANDWIDTH).reason()).contains("65 MB/s out", "short of CPU");
     path.bulk = new Transfer(10_000_000, 2_000_000_000, true, true);
-    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.BANDWIDTH).status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
@@ -297,14 +295,14 @@ class PathJudgeTest {
     path.beats = Traces.stream(30_100 * MILLI, after);
 
     for (Name name : List.of(Name.LOSS, Name.BURST, Name.CLOCK)) {
-      assertThat(check(path, name).status()).isEqualTo(Status.INCONCLUSIVE);
+      assertThat(check(path, name).status()).isEqualTo(Status.UNKNOWN);
       assertThat(check(path, name).reason())
-          .isEqualTo("what b noted is lost: the other side closed the connection");
+          .isEqualTo("the results from b were lost: the other side closed the connection");
     }
     PathCheck rtt = check(path, Name.RTT);
-    assertThat(rtt.status()).as("100 answers are too few").isEqualTo(Status.INCONCLUSIVE);
+    assertThat(rtt.status()).as("100 answers are too few").isEqualTo(Status.UNKNOWN);
     assertThat(rtt.reason()).startsWith("over TCP: p50 100µs, p99 100µs, max 100µs");
-    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.FAIL);
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.CRITICAL);
     assertThat(PathTimingAdvice.of(List.of(path.measured()), List.of(), ElectionTiming.DEFAULT))
         .extracting(PathTimingAdvice::changes)
         .isEqualTo(false);
@@ -316,11 +314,11 @@ class PathJudgeTest {
     path.udp = Traces.udp(3000, k -> true, k -> true);
 
     for (Name name : List.of(Name.LOSS, Name.BURST, Name.CLOCK)) {
-      assertThat(check(path, name).status()).isEqualTo(Status.INCONCLUSIVE);
-      assertThat(check(path, name).reason()).isEqualTo("no datagram was answered");
+      assertThat(check(path, name).status()).isEqualTo(Status.UNKNOWN);
+      assertThat(check(path, name).reason()).isEqualTo("no UDP packet got a response");
     }
-    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.PASS);
-    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.PASS);
+    assertThat(check(path, Name.STREAM).status()).isEqualTo(Status.OK);
+    assertThat(check(path, Name.RTT).status()).isEqualTo(Status.OK);
     assertThat(check(path, Name.RTT).reason()).startsWith("over TCP: p50 100µs");
   }
 }

@@ -45,7 +45,7 @@ class PreflightTest {
   void shouldAdviseOneAndAHalfRoundTripsAndTenHeartbeats() {
     PreflightReport report = report(preflight(), slow(130 * MILLI));
 
-    assertThat(report.status()).isEqualTo(Status.FAIL);
+    assertThat(report.status()).isEqualTo(Status.CRITICAL);
     assertThat(report.advice().changes()).isTrue();
     assertThat(report.advice().timing())
         .isEqualTo(new ElectionTiming(Duration.ofMillis(200), Duration.ofSeconds(2)));
@@ -59,7 +59,7 @@ class PreflightTest {
         .satisfies(advice -> {
           assertThat(advice.timing())
               .isEqualTo(new ElectionTiming(Duration.ofMillis(200), Duration.ofSeconds(5)));
-          assertThat(advice.reason()).isEqualTo("the disk of d.json needs them");
+          assertThat(advice.reason()).isEqualTo("the disk of d.json needs this timing");
         });
     assertThat(report(preflight(), Traces.path(), new DiskNeed("d.json", null)).advice().timing())
         .isNull();
@@ -91,28 +91,28 @@ class PreflightTest {
 
   @Test
   void shouldNotCountAWaivedCheck() {
-    assertThat(report(preflight("rtt:a>b"), slow(130 * MILLI)).status()).isEqualTo(Status.PASS);
-    assertThat(report(preflight("rtt"), slow(130 * MILLI)).status()).isEqualTo(Status.PASS);
-    assertThat(report(preflight("rtt:b>a"), slow(130 * MILLI)).status()).isEqualTo(Status.FAIL);
-    assertThat(report(preflight("mtu"), slow(130 * MILLI)).status()).isEqualTo(Status.FAIL);
+    assertThat(report(preflight("rtt:a>b"), slow(130 * MILLI)).status()).isEqualTo(Status.OK);
+    assertThat(report(preflight("rtt"), slow(130 * MILLI)).status()).isEqualTo(Status.OK);
+    assertThat(report(preflight("rtt:b>a"), slow(130 * MILLI)).status()).isEqualTo(Status.CRITICAL);
+    assertThat(report(preflight("mtu"), slow(130 * MILLI)).status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
   void shouldRefuseAWaiverOfNothing() {
     assertThatThrownBy(() -> IgnoredCheck.of("mut", MEMBERS))
         .hasMessage(
-            "'mut' is no check; there are names, ports, mtu, loss, burst, rtt, stream, bandwidth,"
-                + " clock, integrity, host");
+            "'mut' is not a check. Use one of: names, ports, mtu, loss, burst, rtt, stream,"
+                + " bandwidth, clock, integrity, host");
     assertThatThrownBy(() -> IgnoredCheck.of("mtu:a", MEMBERS))
-        .hasMessageContaining("names no pair");
+        .hasMessageContaining("does not name two members");
     assertThatThrownBy(() -> IgnoredCheck.of("mtu:>a", MEMBERS))
-        .hasMessageContaining("names no pair");
+        .hasMessageContaining("does not name two members");
   }
 
   @Test
   void shouldRefuseAWaiverOfAPairThatDoesNotExist() {
     assertThatThrownBy(() -> IgnoredCheck.of("mtu:A>b", MEMBERS))
-        .hasMessage("'A' is no member; there are a, b");
+        .hasMessage("'A' is not a member. Use one of: a, b");
   }
 
   @Test
@@ -123,11 +123,11 @@ class PreflightTest {
     Traces.Builder failed = Traces.path();
     failed.failure = "its listener is busy";
 
-    assertThat(report(preflight, narrow).status()).isEqualTo(Status.WARN);
+    assertThat(report(preflight, narrow).status()).isEqualTo(Status.WARNING);
     List<PairReport> pairs = new ArrayList<>(preflight.judge("a", "b", List.of(narrow.record())));
     pairs.addAll(preflight.judge("b", "a", List.of(failed.record())));
     assertThat(preflight.report("1", Instant.EPOCH, MEMBERS, pairs, 2, List.of()).status())
-        .isEqualTo(Status.INCONCLUSIVE);
+        .isEqualTo(Status.UNKNOWN);
   }
 
   @Test
@@ -142,9 +142,9 @@ class PreflightTest {
               List.of(Traces.path().record(), slow(130 * MILLI).record())));
     }
 
-    assertThat(pairs.getLast().status()).isEqualTo(Status.FAIL);
+    assertThat(pairs.getLast().status()).isEqualTo(Status.CRITICAL);
     assertThat(preflight.report("1", Instant.EPOCH, MEMBERS, pairs, 2, List.of()).status())
-        .isEqualTo(Status.PASS);
+        .isEqualTo(Status.OK);
   }
 
   @Test
@@ -160,7 +160,7 @@ class PreflightTest {
             List.of());
 
     assertThat(half.complete()).isFalse();
-    assertThat(half.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(half.status()).isEqualTo(Status.UNKNOWN);
   }
 
   @Test

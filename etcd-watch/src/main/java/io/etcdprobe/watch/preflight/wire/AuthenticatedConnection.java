@@ -76,7 +76,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
     } catch (SocketTimeoutException silent) {
       close(socket);
       throw new NoListenerException(
-          "it takes connections, but does not answer; is it etcd-probe preflight listen?", silent);
+          "it accepts connections, but does not respond like etcd-probe preflight listen", silent);
     } catch (IOException | PreflightException refused) {
       close(socket);
       throw new NoListenerException(
@@ -95,7 +95,8 @@ public final class AuthenticatedConnection implements AutoCloseable {
     } catch (SocketTimeoutException silent) {
       close(socket);
       throw new PreflightException(
-          "no connection within " + timeoutMillis / 1000 + " s: packets are dropped", silent);
+          "no connection within " + timeoutMillis / 1000 + "s, so packets are probably dropped",
+          silent);
     } catch (NoRouteToHostException unreachable) {
       close(socket);
       throw new PreflightException("no route to it, or a firewall refuses", unreachable);
@@ -243,7 +244,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
     byte[] frame = pieces(length + Token.MAC_BYTES);
     byte[] body = Arrays.copyOf(frame, length);
     if (!key.proves(tail(frame), theirs, number(received++), body)) {
-      throw new PreflightException("sent a message that was changed on its way");
+      throw new PreflightException("sent a message that was modified in transit");
     }
     return RecordCodec.decode(inflated(body));
   }
@@ -260,7 +261,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
       }
       byte[] piece = in.readNBytes(Math.min(next, left));
       if (piece.length < Math.min(next, left)) {
-        throw new EOFException("the connection ended within a message");
+        throw new EOFException("the connection closed in the middle of a message");
       }
       frame.writeBytes(piece);
       left -= piece.length;

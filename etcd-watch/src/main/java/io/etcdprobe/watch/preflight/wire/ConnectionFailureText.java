@@ -13,7 +13,7 @@ public final class ConnectionFailureText {
   public static String of(Exception failed) {
     return switch (failed) {
       case EOFException ended -> "the other side closed the connection";
-      case SocketTimeoutException late -> "no answer came in time";
+      case SocketTimeoutException late -> "timed out";
       case IOException other -> "the connection failed: " + other.getMessage();
       default -> String.valueOf(failed.getMessage());
     };

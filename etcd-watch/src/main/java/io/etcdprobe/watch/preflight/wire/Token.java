@@ -39,7 +39,7 @@ public final class Token {
       throw new PreflightException(
           "a token has at least "
               + SHORTEST
-              + " characters; make one with: head -c 24 /dev/urandom | base64");
+              + " characters. Create one with: head -c 24 /dev/urandom | base64");
     }
     return new Token(stripped.getBytes(StandardCharsets.UTF_8));
   }
@@ -53,13 +53,13 @@ public final class Token {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(LONGEST + 1);
       if (bytes.length > LONGEST) {
-        throw new PreflightException(file + " is longer than any token; give another file");
+        throw new PreflightException(file + " is too long for a token. Use another file.");
       }
       return of(new String(bytes, StandardCharsets.UTF_8));
     } catch (NoSuchFileException missing) {
       throw new PreflightException(
           file
-              + " does not exist; make one with: head -c 24 /dev/urandom | base64 > "
+              + " does not exist. Create it with: head -c 24 /dev/urandom | base64 > "
               + file
               + " and copy it to all members",
           missing);

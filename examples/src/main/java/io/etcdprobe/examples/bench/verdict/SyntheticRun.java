@@ -230,7 +230,7 @@ final class SyntheticRun {
             LatencyProfile.watched(fsync, 0, early.fsyncAlike()),
             LatencyProfile.watched(commits, 0, early.commitAlike()),
             true,
-            certain.containsValue(Status.FAIL) ? null : rate != null ? rate : burst(),
+            certain.containsValue(Status.CRITICAL) ? null : rate != null ? rate : burst(),
             true,
             stalls,
             StallHistory.NONE,

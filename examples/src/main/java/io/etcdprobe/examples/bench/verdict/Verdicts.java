@@ -73,9 +73,9 @@ public final class Verdicts implements Callable<Integer> {
       disks++;
       passedWrongly += passesWrongly(verdict, truth) ? 1 : 0;
       failedWrongly += failsWrongly(verdict, truth) ? 1 : 0;
-      inconclusive += verdict.status() == Status.INCONCLUSIVE ? 1 : 0;
+      inconclusive += verdict.status() == Status.UNKNOWN ? 1 : 0;
       seconds.add(tookSeconds);
-      if (verdict.status() == Status.PASS) {
+      if (verdict.status() == Status.OK) {
         secondsToPass.add(tookSeconds);
       }
     }
@@ -102,7 +102,7 @@ public final class Verdicts implements Callable<Integer> {
     }
 
     private static Status status(double soft, double hard) {
-      return hard >= 1 ? Status.FAIL : soft >= 1 ? Status.WARN : Status.PASS;
+      return hard >= 1 ? Status.CRITICAL : soft >= 1 ? Status.WARNING : Status.OK;
     }
   }
 
@@ -220,15 +220,15 @@ public final class Verdicts implements Callable<Integer> {
   }
 
   private static boolean passesWrongly(Verdict verdict, Map<Bound, Truth> truth) {
-    return verdict.status() == Status.PASS
-        && truth.values().stream().anyMatch(bound -> bound.best != Status.PASS);
+    return verdict.status() == Status.OK
+        && truth.values().stream().anyMatch(bound -> bound.best != Status.OK);
   }
 
   /** Stalls do not count here: a stall that was seen is a fact. */
   private static boolean failsWrongly(Verdict verdict, Map<Bound, Truth> truth) {
     for (Reason reason : verdict.reasons()) {
       Truth known = truth.get(reason.bound());
-      boolean blamed = reason.status() == Status.WARN || reason.status() == Status.FAIL;
+      boolean blamed = reason.status() == Status.WARNING || reason.status() == Status.CRITICAL;
       if (known != null && blamed && reason.status().compareTo(known.worst) > 0) {
         return true;
       }

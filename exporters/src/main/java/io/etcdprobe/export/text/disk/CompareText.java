@@ -2,9 +2,11 @@ package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.compare.ComparedQuantity;
 import io.etcdprobe.core.disk.compare.ComparedRun;
 import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.disk.compare.Pair;
+import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -13,14 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * A comparison of disks for people: the runs by rank, each of them against the first, and the
- * result in one sentence as the last line.
- */
+/** Prints the result of {@code compare}: which disk is better, the ranking, and the differences. */
 public final class CompareText {
 
   private static final int RANK_COLUMNS = 6;
-  private static final int STATUS_COLUMNS = 14;
+  private static final int STATUS_COLUMNS = 10;
   private static final int LONGEST_NAME = 24;
   private static final String SEPARATORS = "/.-_ ";
 
@@ -42,25 +41,42 @@ public final class CompareText {
   }
 
   private void render() {
+    page.text(comparison.summary());
+    page.blank();
     ranks();
     List<ComparedRun> runs = comparison.runs();
     List<String> names = names(RunPairTable.NAME_COLUMNS);
-    for (Pair pair : comparison.withFirst()) {
+    boolean tables = page.style().verbose() || runs.size() == 2;
+    for (Pair pair : tables ? comparison.withFirst() : List.<Pair>of()) {
+      page.blank();
       RunPairTable.render(
           runs.get(pair.firstPlace()),
           runs.get(pair.secondPlace()),
           List.of(names.get(pair.firstPlace()), names.get(pair.secondPlace())),
           pair.differences(),
           page);
-      page.blank();
-    }
-    for (String note : comparison.notes()) {
-      page.labelled("note", note);
     }
     if (!comparison.notes().isEmpty()) {
       page.blank();
     }
-    page.text(comparison.summary());
+    for (String note : comparison.notes()) {
+      page.labelled(page.style().faint("note"), "note".length(), note, RANK_COLUMNS);
+    }
+    next();
+  }
+
+  private void next() {
+    if (comparison.notWorse() != Status.UNKNOWN) {
+      return;
+    }
+    ComparedRun first = comparison.runs().getFirst();
+    CommandText command = new CommandText("disk");
+    command.add("--full");
+    command.add("duration", first.measuredNanos() < ForecastText.MIN_NANOS / 2 ? "5m" : "30m");
+    command.add("output", "longer.json");
+    command.add(first.path());
+    page.blank();
+    page.footer("Next", "Measure each disk for longer, on an idle node: " + command.inBackticks());
   }
 
   /**
@@ -105,7 +121,7 @@ public final class CompareText {
     int longest =
         comparison.runs().stream().mapToInt(run -> TextWidth.of(run.name())).max().orElse(0);
     int names = Math.clamp(longest, 3, Math.min(LONGEST_NAME, page.style().width() / 4)) + 2;
-    page.heading("rank  run" + " ".repeat(names - 3) + "verdict       measured");
+    page.heading("rank  run" + " ".repeat(names - 3) + "verdict   measured");
     List<String> shown = names(names - 2);
     List<ComparedRun> runs = comparison.runs();
     List<Integer> ranked =
@@ -121,16 +137,23 @@ public final class CompareText {
           String.format("%4d  ", run.rank())
               + name
               + " ".repeat(names - TextWidth.of(name))
-              + page.style().status(status, status.key())
-              + " ".repeat(STATUS_COLUMNS - status.key().length()),
+              + page.style().status(status, status.name())
+              + " ".repeat(STATUS_COLUMNS - status.name().length()),
           RANK_COLUMNS + names + STATUS_COLUMNS,
           0,
           measured(run));
     }
-    page.blank();
   }
 
-  private static String measured(ComparedRun run) {
+  private String measured(ComparedRun run) {
+    if (!page.style().verbose()) {
+      Double p99 = run.figures().get(ComparedQuantity.WAL_FSYNC_P99);
+      return run.path()
+          + " ("
+          + run.fileSystem()
+          + ")"
+          + (p99 == null ? "" : ", fsync p99 " + LatencyText.of(p99));
+    }
     return run.path()
         + ": "
         + run.fileSystem()

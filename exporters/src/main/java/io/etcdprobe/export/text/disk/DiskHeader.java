@@ -5,7 +5,6 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The lines before a run: the plan, the target, and warnings about the target. */
+/** Describes the plan and the target of a run. */
 public final class DiskHeader {
 
   /** Mount options without an effect on speed or safety. */
@@ -24,33 +23,15 @@ public final class DiskHeader {
   private DiskHeader() {}
 
   /**
-   * Writes the lines. Warnings that are only notes appear in the report instead.
+   * Writes the plan, which {@code -v} shows before the run.
    *
-   * @param notices messages from before the run
    * @throws java.io.UncheckedIOException if {@code out} fails
    */
-  public static void render(
-      TargetFacts target,
-      List<TargetWarning> warnings,
-      List<String> notices,
-      DiskPlan plan,
-      Style style,
-      Appendable out) {
+  public static void render(String path, DiskPlan plan, Style style, Appendable out) {
     Page page = new Page(out, style);
-    page.text(intent(plan, target.path()));
-    page.blank();
-    page.labelled("file system", fileSystem(target));
-    page.labelled("device", device(target));
+    page.text(intent(plan, path));
     if (plan.like() != null) {
-      page.labelled("like", like(plan.like()));
-    }
-    for (TargetWarning warning : warnings) {
-      if (warning.judged()) {
-        page.labelled("warning", warning.text());
-      }
-    }
-    for (String notice : notices) {
-      page.labelled("found", notice);
+      page.labelled("load copied", like(plan.like()));
     }
     String tooShort = tooShort(plan);
     if (!tooShort.isEmpty()) {
@@ -109,11 +90,11 @@ public final class DiskHeader {
 
   private static String timing(@Nullable ElectionTiming timing) {
     return timing == null
-        ? "its timing is unknown: give --heartbeat-interval and --election-timeout if it is not"
-            + " etcd's default"
-        : "H = "
+        ? "its timing is unknown, so pass --heartbeat-interval and --election-timeout unless it"
+            + " uses the defaults"
+        : "heartbeat interval "
             + LatencyText.of(timing.heartbeatNanos())
-            + " and E = "
+            + ", election timeout "
             + LatencyText.of(timing.election().toNanos());
   }
 
@@ -151,17 +132,17 @@ public final class DiskHeader {
     long least = EarlyEnd.samplesNanos(plan.ratePerSecond(), commits);
     boolean fewMayDo = commits && !plan.full() && plan.burstNanos() >= EarlyEnd.LEAST_TO_PASS_NANOS;
     if (plan.plannedNanos() > 0 && plan.plannedNanos() < least && !fewMayDo) {
-      return "%s are too short to pass: that takes %s%s; give --duration %ss or more"
+      return "%s is too short for an OK, which takes %s%s. Use --duration %ss or more."
           .formatted(
               LatencyText.of(plan.plannedNanos()),
               EarlyEnd.FEWEST,
               commits && (plan.ratePerSecond() == 0 || plan.ratePerSecond() >= 10)
-                  ? " commits of bbolt, of which there are fewer than ten a second"
+                  ? " database commits at under 10 per second"
                   : " writes",
               (least + 9_999_999_999L) / 10_000_000_000L * 10);
     }
     return plan.count() > 0 && plan.count() < EarlyEnd.FEWEST
-        ? plan.count() + " writes are too few to pass: that takes " + EarlyEnd.FEWEST
+        ? plan.count() + " writes are too few for an OK, which takes " + EarlyEnd.FEWEST
         : "";
   }
 
@@ -184,7 +165,7 @@ public final class DiskHeader {
     List<String> facts = new ArrayList<>();
     TargetFacts.BlockDevice device = target.device();
     if (device == null) {
-      facts.add("none that the system names");
+      facts.add("unknown");
     } else {
       facts.add(
           device.partition() == null ? device.name() : device.partition() + " of " + device.name());
@@ -215,7 +196,7 @@ public final class DiskHeader {
       }
     }
     if (target.virtualisation() != null && !target.virtualisation().equals("none")) {
-      facts.add("virtualised: " + target.virtualisation());
+      facts.add("virtualized: " + target.virtualisation());
     }
     return String.join(", ", facts);
   }

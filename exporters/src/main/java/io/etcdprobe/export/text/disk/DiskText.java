@@ -5,32 +5,33 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
-import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
+import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.LatencyChart;
 import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.DoubleFunction;
 
-/** A disk report for people. The verdict is its last line. */
+/** Prints the result of {@code disk}: the verdict, its reasons, and what to do next. */
 public final class DiskText {
 
   private static final int SHOWN_STALLS = 10;
-  private static final int STATUS_COLUMNS = 13;
+  private static final int SHOWN_NOTES = 2;
+  private static final int STATUS_COLUMNS = 10;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
@@ -59,17 +60,134 @@ public final class DiskText {
   }
 
   private void render() {
+    page.verdict(WatchStatus.of(report.verdict().status()), report.verdict().summary());
+    page.blank();
+    page.text(measured());
+    page.blank();
+    reasons();
+    notes();
+    if (page.style().verbose()) {
+      details();
+    }
+    String impact = DiskAdvice.impact(report);
+    String next = DiskAdvice.next(report);
+    if (!(impact + next).isEmpty()) {
+      page.blank();
+    }
+    page.footer("Impact", impact);
+    page.footer("Next", next);
+  }
+
+  private String measured() {
+    TargetFacts target = report.target();
+    WorkloadFacts load = report.workload();
+    return "Measured %s (%s%s) for %s%s"
+        .formatted(
+            target.path(),
+            target.fileSystem(),
+            target.device() == null ? "" : " on " + target.device().name(),
+            LatencyText.of(load.measuredNanos()),
+            load.interrupted() && !hasWarning(TargetWarning.SPACE_TAKEN) ? ", interrupted" : "");
+  }
+
+  private boolean hasWarning(String code) {
+    return report.warnings().stream().anyMatch(warning -> warning.code().equals(code));
+  }
+
+  private void reasons() {
+    // A critical result ends the run early, so what is still unknown then is only noise.
+    boolean all = page.style().verbose() || report.verdict().status() != Status.CRITICAL;
+    for (Reason reason : report.verdict().reasons()) {
+      if (all || reason.status() != Status.UNKNOWN) {
+        String word = reason.status().name();
+        page.labelled(
+            page.style().status(reason.status(), word),
+            word.length(),
+            reason.text(),
+            STATUS_COLUMNS);
+      }
+    }
+  }
+
+  /** Prints the notes. Those from the measurement come last in the report and matter most. */
+  private void notes() {
+    List<TargetWarning> notes = report.warnings().stream().filter(each -> !each.judged()).toList();
+    boolean verbose = page.style().verbose();
+    for (TargetWarning note :
+        notes.subList(verbose ? 0 : Math.max(0, notes.size() - SHOWN_NOTES), notes.size())) {
+      page.labelled(
+          page.style().faint("note"),
+          "note".length(),
+          verbose ? note.text() : note.problem(),
+          STATUS_COLUMNS);
+    }
+  }
+
+  private void details() {
+    page.blank();
     if (!report.latency(Phase.WAL_FSYNC).isEmpty()) {
       LatencyTable.render(report, page);
       page.blank();
       chart();
     }
     stalls();
-    page.heading("meanwhile");
+    statistics();
+    page.heading("Environment");
+    page.labelled("file system", DiskHeader.fileSystem(report.target()));
+    page.labelled("device", DiskHeader.device(report.target()));
     NoiseText.of(report.host()).forEach(page::labelled);
+  }
+
+  private void statistics() {
+    page.heading("Statistics");
+    for (Reason reason : report.verdict().reasons()) {
+      Reason.Decision decision = reason.decision();
+      if (decision != null && decision.samples() > 0 && reason.bound() != Bound.STALL) {
+        page.labelled(label(reason.bound()), interval(reason.bound(), decision));
+        page.labelled("", reason.source().replaceFirst("#.*", ""));
+      }
+    }
+    if (report.verdict().status() != Status.UNKNOWN) {
+      page.labelled("confidence", confidence(report.verdict().confidence()));
+    }
+    page.labelled("forecast", ForecastText.of(report));
+    Forecast forecast = report.forecast();
+    if (forecast != null && forecast.advice().changes()) {
+      page.labelled("timing", ForecastText.timing(forecast));
+    }
     page.blank();
-    reasons();
-    verdict();
+  }
+
+  private static String label(Bound bound) {
+    return switch (bound) {
+      case WAL_FSYNC_P99 -> "fsync p99";
+      case BACKEND_COMMIT_P99 -> "commit p99";
+      case SEQUENTIAL_IOPS -> "writes/s";
+      case STALL, IO_ERROR, TARGET -> bound.key();
+    };
+  }
+
+  private static String interval(Bound bound, Reason.Decision decision) {
+    DoubleFunction<String> text =
+        bound == Bound.SEQUENTIAL_IOPS
+            ? value -> Long.toString(Math.round(value))
+            : LatencyText::of;
+    String range =
+        Double.isFinite(decision.high())
+            ? "95% interval " + text.apply(decision.low()) + " to " + text.apply(decision.high())
+            : "no 95% interval";
+    return "%s from %s; warning at %s, critical at %s"
+        .formatted(
+            range,
+            Quantity.count(decision.samples(), "sample", "samples"),
+            text.apply(decision.limits().soft()),
+            text.apply(decision.limits().hard()));
+  }
+
+  private static String confidence(double confidence) {
+    return confidence >= 0.9995
+        ? "over 99.9%"
+        : String.format(Locale.ROOT, "%.1f%%", Math.floor(confidence * 1000) / 10);
   }
 
   private void chart() {
@@ -81,12 +199,12 @@ public final class DiskText {
         continue;
       }
       switch (reason.bound()) {
-        case WAL_FSYNC_P99 -> marks.put((long) decision.limits().soft(), "bound for its p99");
+        case WAL_FSYNC_P99 -> marks.put((long) decision.limits().soft(), "p99 limit");
         case BACKEND_COMMIT_P99, SEQUENTIAL_IOPS, STALL, IO_ERROR, TARGET -> {}
       }
     }
     marks.putIfAbsent(report.workload().timing().heartbeatNanos(), "heartbeat interval");
-    page.heading("fdatasync");
+    page.heading("fsync latency");
     LatencyChart.render(fsync, marks, page);
     page.blank();
   }
@@ -97,17 +215,13 @@ public final class DiskText {
       return;
     }
     page.heading(
-        "stalls over " + LatencyText.of(timing.heartbeatNanos()) + ": " + report.stallCount());
+        "Stalls over " + LatencyText.of(timing.heartbeatNanos()) + ": " + report.stallCount());
     List<Stall> longest = report.longestStalls(SHOWN_STALLS);
     for (Stall stall : longest) {
       page.labelled(
           TIME.format(stall.at().atZone(zone)),
-          "%s in %s, %s, beyond %s"
-              .formatted(
-                  LatencyText.of(stall.nanos()),
-                  stall.phase().label(),
-                  origin(stall),
-                  level(stall.nanos(), timing)));
+          "%s in %s, %s"
+              .formatted(LatencyText.of(stall.nanos()), stall.phase().label(), origin(stall)));
     }
     if (report.stallCount() > longest.size()) {
       page.labelled("", "and " + (report.stallCount() - longest.size()) + " shorter ones");
@@ -117,111 +231,9 @@ public final class DiskText {
 
   private static String origin(Stall stall) {
     return switch (stall.origin()) {
-      case DISK -> "the disk's";
-      case HOST -> "the whole host's";
-      case PROBE -> "this process's own";
+      case DISK -> "caused by the disk";
+      case HOST -> "while the whole host paused";
+      case PROBE -> "while etcd-probe itself paused";
     };
-  }
-
-  private static String level(long nanos, ElectionTiming timing) {
-    if (nanos >= timing.leadershipLostNanos()) {
-      return "(2E-1)H";
-    }
-    if (nanos >= timing.leadershipAtRiskNanos()) {
-      return "(E-1)H";
-    }
-    return nanos >= timing.lateHeartbeatNanos() ? "2H" : "H";
-  }
-
-  private void reasons() {
-    page.heading("judgement");
-    for (Reason reason : report.verdict().reasons()) {
-      String status = reason.status().key();
-      page.labelled(
-          page.style().status(reason.status(), status),
-          status.length(),
-          reason.text(),
-          STATUS_COLUMNS);
-    }
-    for (TargetWarning warning : report.warnings()) {
-      if (!warning.judged()) {
-        page.labelled(page.style().faint("note"), "note".length(), warning.text(), STATUS_COLUMNS);
-      }
-    }
-    impact();
-    advice(NoiseText.advice(report));
-    Forecast forecast = report.forecast();
-    if (forecast != null) {
-      page.labelled(
-          page.style().faint("forecast"),
-          "forecast".length(),
-          ForecastText.of(forecast, report.workload().timing()),
-          STATUS_COLUMNS);
-      advice(ForecastText.advice(forecast));
-    }
-    page.blank();
-  }
-
-  /** Says what the longest stall would do. A pause of this process is no stall of the node. */
-  private void impact() {
-    Forecast forecast = report.forecast();
-    Optional<Stall> longest =
-        report.longestStalls(Integer.MAX_VALUE).stream()
-            .filter(stall -> stall.origin() != StallOrigin.PROBE)
-            .max(Comparator.comparingLong(Stall::nanos));
-    if (forecast != null && longest.isPresent()) {
-      page.labelled(
-          page.style().faint("impact"),
-          "impact".length(),
-          ClientDeadlines.stallImpact(
-              longest.get().nanos(), report.workload().timing(), forecast.members()),
-          STATUS_COLUMNS);
-    }
-  }
-
-  private void advice(@Nullable String advice) {
-    if (advice != null) {
-      page.labelled(page.style().faint("advice"), "advice".length(), advice, STATUS_COLUMNS);
-    }
-  }
-
-  private void verdict() {
-    Status status = report.verdict().status();
-    String word = status.key().toUpperCase(Locale.ROOT) + ":";
-    String sure =
-        status == Status.INCONCLUSIVE
-            ? ""
-            : String.format(Locale.ROOT, " (%s sure)", sure(report.verdict().confidence()));
-    page.begun(
-        page.style().status(status, word),
-        word.length(),
-        " " + report.verdict().summary() + sure + end(status, report));
-  }
-
-  /** Why the run ended, if not as planned. */
-  private static String end(Status status, DiskReport report) {
-    WorkloadFacts workload = report.workload();
-    if (report.warnings().stream()
-        .anyMatch(each -> each.code().equals(TargetWarning.SPACE_TAKEN))) {
-      return ""; // The summary has the reason.
-    }
-    if (workload.interrupted()) {
-      return "; interrupted";
-    }
-    if (!workload.decided() || status == Status.INCONCLUSIVE) {
-      return "";
-    }
-    return "; certain after "
-        + LatencyText.of(workload.measuredNanos())
-        + (status == Status.FAIL
-            ? ""
-            : ". So short a run does not see what comes later, such as a rare stall or a credit of"
-                + " writes that runs out (--full --rate max --duration 1h)");
-  }
-
-  private static String sure(double confidence) {
-    return confidence >= 0.9995
-        ? "over 99.9%"
-        : String.format(Locale.ROOT, "%.1f%%", Math.floor(confidence * 1000) / 10);
   }
 }

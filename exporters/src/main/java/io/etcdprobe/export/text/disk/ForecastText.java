@@ -2,24 +2,47 @@ package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.core.disk.forecast.PerDay;
+import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** The forecast for a day, as sentences. */
 public final class ForecastText {
+
+  /** A shorter run says too little about a day, so its forecast appears only in JSON. */
+  static final long MIN_NANOS = 300_000_000_000L;
 
   private static final double SECOND_NANOS = 1e9;
 
   private ForecastText() {}
 
-  /** The forecast for a leader with this disk. */
-  public static String of(Forecast forecast, ElectionTiming timing) {
+  /** Returns the forecast for a leader on this disk, or says that the run was too short for one. */
+  public static String of(DiskReport report) {
+    Forecast forecast = report.forecast();
+    return forecast != null && isUseful(report)
+        ? of(forecast, report.workload().timing())
+        : "needs a run of at least " + LatencyText.of(MIN_NANOS);
+  }
+
+  /** Returns whether the run was long enough for a forecast. */
+  public static boolean isUseful(DiskReport report) {
+    return report.forecast() != null && report.workload().measuredNanos() >= MIN_NANOS;
+  }
+
+  /** Returns the etcd flags that would tolerate the stalls, with the reason. */
+  static String timing(Forecast forecast) {
+    ElectionTiming advised = forecast.advice().timing();
+    return (advised == null ? "" : CommandText.etcdFlags(advised) + ": ")
+        + forecast.advice().reason();
+  }
+
+  static String of(Forecast forecast, ElectionTiming timing) {
     String watched = LatencyText.of(forecast.exposureNanos());
     if (forecast.stalls() == 0) {
-      return "no stall beyond %s in %s: fewer than %s a day (95%%)%s"
+      return "no stalls over %s in %s, so expect fewer than %s a day (95%% confidence)%s"
           .formatted(
               LatencyText.of(timing.heartbeatNanos()),
               watched,
@@ -28,14 +51,14 @@ public final class ForecastText {
                   ? ""
                   : "; "
                       + LatencyText.of(forecast.hourlyExcludedByNanos())
-                      + " without one would exclude one an hour");
+                      + " without a stall would rule out one per hour");
     }
     StringBuilder text =
-        new StringBuilder("a day of a leader here, estimated from ")
+        new StringBuilder("per day as the leader, estimated from ")
             .append(Quantity.count(forecast.stalls(), "stall", "stalls"))
             .append(" in ")
             .append(watched)
-            .append(" (95%): ");
+            .append(" (95% intervals): ");
     if (forecast.members() > 1) {
       text.append(late(forecast.lateHeartbeatsPerDay())).append(", ");
     }
@@ -45,30 +68,16 @@ public final class ForecastText {
     return text.append(lost(forecast.lostWriteSecondsPerDay())).toString();
   }
 
-  /** The timing that the disk needs, null if it is the present one. */
-  public static @Nullable String advice(Forecast forecast) {
-    if (!forecast.advice().changes()) {
-      return null;
-    }
-    ElectionTiming advised = forecast.advice().timing();
-    String flags =
-        advised == null
-            ? ""
-            : "--heartbeat-interval=%s --election-timeout=%s on every member: "
-                .formatted(advised.heartbeat().toMillis(), advised.election().toMillis());
-    return flags + forecast.advice().reason();
-  }
-
   private static String late(PerDay late) {
     return counted(late, "late heartbeats");
   }
 
   private static String losses(Forecast forecast) {
     PerDay losses = forecast.leadershipLossesPerDay();
-    String text = counted(losses, "lost leaderships");
+    String text = counted(losses, "elections");
     return switch (forecast.basis()) {
       case SEEN -> text;
-      case FITTED -> text + " by a fit of the shorter stalls";
+      case FITTED -> text + " (extrapolated from shorter stalls)";
       case NONE -> text + " (no stall was that long)";
     };
   }
@@ -100,7 +109,7 @@ public final class ForecastText {
     return LatencyText.of(Math.min(seconds, 86_400) * SECOND_NANOS);
   }
 
-  /** Two significant digits: the samples do not carry more. */
+  /** Two significant digits: the samples do not support more. */
   private static String number(double value) {
     if (value < 0.1) {
       return "0.1";

@@ -40,7 +40,7 @@ final class LatencyTable {
 
   static void render(DiskReport report, Page page) {
     List<Column> columns = fitting(page.style().width());
-    StringBuilder titles = new StringBuilder(TextWidth.padded("latency", LABEL_COLUMNS));
+    StringBuilder titles = new StringBuilder(TextWidth.padded("Latency", LABEL_COLUMNS));
     for (Column column : columns) {
       titles.append(TextWidth.aligned(column.title, column.width));
     }
@@ -78,10 +78,10 @@ final class LatencyTable {
   private static String label(Phase phase) {
     return switch (phase) {
       case WRITE -> "write";
-      case WAL_FSYNC -> "fdatasync";
+      case WAL_FSYNC -> "fsync";
       case WAL_FSYNC_RESPONSE -> "whole proposal";
       case SEGMENT_CUT -> "segment cut";
-      case BACKEND_COMMIT -> "bbolt commit";
+      case BACKEND_COMMIT -> "database commit";
     };
   }
 }

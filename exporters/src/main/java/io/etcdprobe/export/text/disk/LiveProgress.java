@@ -54,8 +54,8 @@ public final class LiveProgress implements DiskObserver, AutoCloseable {
         new StringBuilder(
             switch (progress.part()) {
               case WARM_UP -> "warming up ";
-              case MEASURED -> "";
-              case BURST -> "back to back ";
+              case MEASURED -> "measuring ";
+              case BURST -> "measuring the write rate ";
             });
     line.append(LatencyText.of(Math.rint(progress.elapsedNanos() / 1e9) * 1e9));
     if (progress.plannedNanos() > 0) {

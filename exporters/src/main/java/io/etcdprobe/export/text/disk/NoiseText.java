@@ -1,7 +1,6 @@
 package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.export.text.Quantity;
 import java.util.ArrayList;
@@ -25,41 +24,19 @@ public final class NoiseText {
     return new NoiseText(host).lines();
   }
 
-  /** Advice about programs that wrote to the disk while it was too slow; null without them. */
-  public static @Nullable String advice(DiskReport report) {
-    List<HostNoise.OtherWriter> neighbours = report.neighbours();
-    if (neighbours.isEmpty()) {
-      return null;
-    }
-    List<String> wrote = new ArrayList<>();
-    for (HostNoise.OtherWriter writer : neighbours) {
-      wrote.add(
-          "%s wrote %s to this disk%s"
-              .formatted(
-                  name(writer),
-                  Quantity.bytes(writer.bytes()),
-                  writer.stalls() == 0
-                      ? ""
-                      : ", during " + Quantity.count(writer.stalls(), "stall", "stalls")));
-    }
-    return String.join("; ", wrote)
-        + ": measure again without that, or with a limit on it, before you choose another disk or"
-        + " timing";
-  }
-
   private static String name(HostNoise.OtherWriter writer) {
     return writer.command() + " (" + writer.pid() + ")";
   }
 
   private Map<String, String> lines() {
     Map<String, String> lines = new LinkedHashMap<>();
-    lines.put("this process", process());
+    lines.put("etcd-probe", process());
     lines.put("host", host());
     if (host.device() != null) {
-      lines.put("device", device(host.device(), host.writtenPerDurableByte()));
+      lines.put("device I/O", device(host.device(), host.writtenPerDurableByte()));
     }
     if (!host.otherWriters().isEmpty()) {
-      lines.put("others wrote", writers());
+      lines.put("other writers", writers());
     }
     if (host.outliers().examined() > 0) {
       lines.put("outliers", outliers(host.outliers()));
@@ -82,24 +59,23 @@ public final class NoiseText {
             : Quantity.count(host.gcCount(), "garbage collection", "garbage collections")
                 + " of "
                 + LatencyText.of(host.gcNanos())
-                + " in all");
+                + " in total");
     if (host.runDelayNanos() != null) {
-      facts.add("the writer waited " + LatencyText.of(host.runDelayNanos()) + " for a processor");
+      facts.add("the writer waited " + LatencyText.of(host.runDelayNanos()) + " for a CPU");
     }
     return String.join("; ", facts);
   }
 
   private String host() {
     List<String> facts = new ArrayList<>();
-    facts.add(
-        "Linux " + host.kernel() + ", " + Quantity.count(host.cpus(), "processor", "processors"));
+    facts.add("Linux " + host.kernel() + ", " + Quantity.count(host.cpus(), "CPU", "CPUs"));
     if (host.stealRatio() != null) {
       facts.add("steal " + Quantity.percent(host.stealRatio()));
     }
     HostNoise.Pressure pressure = host.pressure();
     if (pressure != null) {
       facts.add(
-          "some task waited for cpu %s, i/o %s, memory %s of the time"
+          "pressure: CPU %s, I/O %s, memory %s"
               .formatted(
                   Quantity.percent(pressure.cpuSomeRatio()),
                   Quantity.percent(pressure.ioSomeRatio()),
@@ -111,7 +87,7 @@ public final class NoiseText {
   private static String device(HostNoise.DeviceActivity device, @Nullable Double perByte) {
     List<String> facts = new ArrayList<>();
     facts.add(
-        "%s: %s of %s, %s of it journal, metadata and others"
+        "%s: %s of %s, including %s of journal, metadata and other writers"
             .formatted(
                 device.name(),
                 Quantity.count(device.writes(), "write", "writes"),
@@ -120,7 +96,7 @@ public final class NoiseText {
     if (perByte != null) {
       facts.add(
           String.format(Locale.ROOT, perByte < 10 ? "%.1f" : "%.0f", perByte)
-              + " bytes for each durable one");
+              + " times write amplification");
     }
     if (device.flushes() != null && device.flushNanos() != null) {
       facts.add(
@@ -145,7 +121,7 @@ public final class NoiseText {
   }
 
   private static String outliers(HostNoise.Outliers outliers) {
-    return "%s over %s: %s while the whole host paused, %s while this process did"
+    return "%s over %s: %s while the whole host paused, %s while etcd-probe paused"
         .formatted(
             Quantity.count(outliers.examined(), "write", "writes"),
             LatencyText.of(outliers.thresholdNanos()),

@@ -3,13 +3,12 @@ package io.etcdprobe.export.text.disk;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.compare.ComparedQuantity;
 import io.etcdprobe.core.disk.compare.ComparedRun;
-import io.etcdprobe.core.disk.compare.ComparisonOutcome;
 import io.etcdprobe.core.disk.compare.Difference;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
 
-/** Two runs, figure by figure. A narrow page has the ratio and the outcome only. */
+/** Compares two runs, value by value. A narrow page has the ratio and the outcome only. */
 final class RunPairTable {
 
   private static final int LABEL_COLUMNS = 17;
@@ -20,7 +19,10 @@ final class RunPairTable {
 
   private static final int RATIO_COLUMNS = 8;
   private static final int INTERVAL_COLUMNS = 17;
-  private static final int OUTCOME_COLUMNS = 11;
+  private static final int OUTCOME_COLUMNS = 12;
+
+  /** Values are called similar only if the interval rules out a larger ratio than this. */
+  private static final double SIMILAR = 1.5;
 
   private final ComparedRun first;
   private final ComparedRun second;
@@ -35,8 +37,8 @@ final class RunPairTable {
     this.names = names;
     this.page = page;
     int least = LABEL_COLUMNS + RATIO_COLUMNS + OUTCOME_COLUMNS;
-    intervals = page.style().width() >= least + INTERVAL_COLUMNS;
-    values = page.style().width() >= least + INTERVAL_COLUMNS + 2 * VALUE_COLUMNS;
+    intervals = page.style().verbose() && page.style().width() >= least + INTERVAL_COLUMNS;
+    values = page.style().width() >= least + (intervals ? INTERVAL_COLUMNS : 0) + 2 * VALUE_COLUMNS;
   }
 
   /**
@@ -54,7 +56,7 @@ final class RunPairTable {
   }
 
   private void render(List<Difference> differences) {
-    page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95%") + "  difference");
+    page.heading(row("", names.getFirst(), names.getLast(), "ratio", "95%") + "  2nd run is");
     for (Difference difference : differences) {
       ComparedQuantity figure = difference.figure();
       String row =
@@ -64,7 +66,7 @@ final class RunPairTable {
               value(second, figure),
               difference.ratio().estimateText(),
               figure == ComparedQuantity.UNSAFE ? "-" : difference.ratio().intervalText());
-      page.raw(page.style().plain(row) + "  " + outcome(difference.outcome()));
+      page.raw(page.style().plain(row) + "  " + outcome(difference));
     }
   }
 
@@ -83,11 +85,20 @@ final class RunPairTable {
     return value == null ? "-" : figure.text(value);
   }
 
-  private String outcome(ComparisonOutcome outcome) {
-    return switch (outcome) {
-      case BETTER -> page.style().status(Status.PASS, "better");
-      case NO_DIFFERENCE -> "not shown";
-      case WORSE -> page.style().status(Status.FAIL, "worse");
+  private String outcome(Difference difference) {
+    return switch (difference.outcome()) {
+      case BETTER -> page.style().status(Status.OK, "better");
+      case NO_DIFFERENCE -> isSimilar(difference) ? "similar" : "unclear";
+      case WORSE -> page.style().status(Status.CRITICAL, "worse");
     };
+  }
+
+  private boolean isSimilar(Difference difference) {
+    Double one = first.figures().get(difference.figure());
+    Double other = second.figures().get(difference.figure());
+    boolean bothZero = one != null && one == 0 && other != null && other == 0;
+    return difference.figure() == ComparedQuantity.UNSAFE
+        || bothZero
+        || (difference.ratio().low() > 1 / SIMILAR && difference.ratio().high() < SIMILAR);
   }
 }

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.disk.ioping.Spike;
 import io.etcdprobe.core.disk.ioping.SpikeVerdict;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
@@ -21,8 +22,7 @@ public final class IopingVerdict {
   /** Prints the verdict. */
   public static void render(SpikeVerdict verdict, ZoneId zone, Style style, Appendable out) {
     Page page = new Page(out, style);
-    String status = verdict.status().key().toUpperCase(Locale.ROOT);
-    page.begun(style.status(verdict.status(), status), status.length(), ": " + verdict.text());
+    page.verdict(WatchStatus.of(verdict.status()), verdict.text());
     for (Spike spike : verdict.spikes()) {
       page.raw(
           style.plain(
@@ -44,8 +44,8 @@ public final class IopingVerdict {
   private static String cause(StallOrigin origin) {
     return switch (origin) {
       case DISK -> "";
-      case HOST -> " (the host did not run us either)";
-      case PROBE -> " (a pause of the probe itself, left out of the verdict)";
+      case HOST -> " (the whole host paused)";
+      case PROBE -> " (etcd-probe itself paused; not counted)";
     };
   }
 }

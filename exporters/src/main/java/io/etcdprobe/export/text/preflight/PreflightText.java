@@ -3,25 +3,33 @@ package io.etcdprobe.export.text.preflight;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.preflight.MeshGroups;
 import io.etcdprobe.core.preflight.PairedDifference;
 import io.etcdprobe.core.preflight.PathCheck;
 import io.etcdprobe.core.preflight.PathResult;
 import io.etcdprobe.core.preflight.PreflightReport;
+import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.export.text.preflight.PreflightSummary.Problem;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A preflight as text: a matrix, then the problems, then the verdict as the last line. */
+/** Prints the result of {@code preflight run}: the verdict, the links, and what to do next. */
 public final class PreflightText {
 
-  private static final int STATUS_COLUMNS = 13;
+  private static final int STATUS_COLUMNS = 10;
+
+  /** A larger matrix does not fit a screen, so it needs {@code -v}. */
+  private static final int MATRIX_MEMBERS = 5;
+
   private static final int GAP = 2;
 
   private final PreflightReport report;
@@ -42,18 +50,31 @@ public final class PreflightText {
   }
 
   private void render() {
-    MeshGroups meshes = new MeshGroups(report.members());
-    report.pairs().forEach(pair -> meshes.pair(pair.ends().from(), pair.ends().to()));
-    meshes.all().stream().filter(mesh -> mesh.size() > 1).forEach(this::matrix);
-    overlays();
-    pairs();
-    advice();
-    verdict();
+    page.verdict(WatchStatus.of(report.status()), PreflightSummary.reason(report));
+    boolean verbose = page.style().verbose();
+    if (!report.pairs().isEmpty() && (verbose || report.members().size() <= MATRIX_MEMBERS)) {
+      MeshGroups meshes = new MeshGroups(report.members());
+      report.pairs().forEach(pair -> meshes.pair(pair.ends().from(), pair.ends().to()));
+      meshes.all().stream().filter(mesh -> mesh.size() > 1).forEach(this::matrix);
+    }
+    if (verbose) {
+      overlays();
+      allProblems();
+      timing();
+    } else {
+      worstProblems();
+    }
+    String impact = PreflightSummary.impact(report);
+    String next = PreflightSummary.next(report);
+    if (!(impact + next).isEmpty()) {
+      page.blank();
+    }
+    page.footer("Impact", impact);
+    page.footer("Next", next);
   }
 
   /** The matrix of all pairs: the worst status and the p99 of the round trip. */
   private void matrix(List<String> members) {
-    page.heading("from each member (row) to each other one: p99 of the round trip");
     List<String> columns = columns(members);
     List<List<String>> cells = new ArrayList<>();
     List<List<Status>> statuses = new ArrayList<>();
@@ -63,7 +84,7 @@ public final class PreflightText {
       for (String column : columns) {
         PathResult pair = pair(from, column);
         row.add(pair == null ? "-" : cell(pair));
-        colours.add(pair == null ? Status.PASS : pair.status());
+        colours.add(pair == null ? Status.OK : pair.status());
       }
       cells.add(row);
       statuses.add(colours);
@@ -80,6 +101,11 @@ public final class PreflightText {
       }
       head.append(padded(column, widths[c]));
     }
+    if (!page.style().verbose() && TextWidth.of(head.toString()) > page.style().width()) {
+      return;
+    }
+    page.blank();
+    page.heading("Round trip p99, from row to column");
     page.raw(page.style().faint(head.toString().stripTrailing()));
     for (int r = 0; r < cells.size(); r++) {
       StringBuilder line = new StringBuilder("  ").append(names.get(r));
@@ -92,7 +118,6 @@ public final class PreflightText {
       }
       page.raw(line.toString().stripTrailing());
     }
-    page.blank();
   }
 
   /** An external name, without control characters. */
@@ -132,7 +157,7 @@ public final class PreflightText {
   }
 
   private static String cell(PathResult pair) {
-    return pair.status().key()
+    return pair.status().name()
         + (!pair.udp().rtt().isEmpty()
             ? " " + LatencyText.of(pair.udp().rtt().quantileNanos(0.99))
             : "");
@@ -144,7 +169,8 @@ public final class PreflightText {
       PairedDifference over = pair.overFirstAddress();
       if (over != null) {
         if (!any) {
-          page.heading("the second address against the first, datagram by datagram");
+          page.blank();
+          page.heading("Round trip over the second address, compared with the first");
         }
         any = true;
         page.labelled(
@@ -159,33 +185,13 @@ public final class PreflightText {
     }
     if (any) {
       page.text(
-          "Only the first address counts for the verdict: give the one that etcd will use first. On"
-              + " the host's network (kubeadm, k3s, RKE2, Talos, OpenShift) etcd's peers do not use"
-              + " the pods' network.");
-      page.blank();
+          "Only the first address counts for the verdict, so list the one that etcd will use"
+              + " first.");
     }
   }
 
   private static String signed(long nanos) {
     return (nanos < 0 ? "-" : "+") + LatencyText.of(Math.abs((double) nanos));
-  }
-
-  private void pairs() {
-    // A problem of one member is the same for each pair with it, and is printed once.
-    Map<List<PathCheck>, List<String>> alike = new LinkedHashMap<>();
-    for (PathResult pair : report.pairs()) {
-      alike
-          .computeIfAbsent(
-              pair.checks().stream().filter(check -> check.status() != Status.PASS).toList(),
-              first -> new ArrayList<>())
-          .add(heading(pair));
-    }
-    alike.remove(List.of());
-    alike.forEach((shown, paths) -> {
-      page.heading(shown(String.join(", ", paths)));
-      shown.forEach(this::check);
-      page.blank();
-    });
   }
 
   private static String heading(PathResult path) {
@@ -197,60 +203,79 @@ public final class PreflightText {
         + (named ? "" : " (" + path.ends().address() + ")");
   }
 
-  private void check(PathCheck check) {
-    String status = check.status().key();
-    page.labelled(
-        page.style().status(check.status(), status),
-        status.length(),
-        check.name().key() + ": " + check.reason() + (check.waived() ? "; waived" : ""),
-        STATUS_COLUMNS);
-    if (check.advice() != null && !check.waived()) {
-      page.indented(STATUS_COLUMNS + 2, check.advice());
+  /** Prints the main problem, and the worst problem of the links that do not have the main one. */
+  private void worstProblems() {
+    List<Problem> all =
+        report.pairs().stream()
+            .flatMap(link -> link.open().stream().map(check -> new Problem(link, check)))
+            .sorted(Comparator.comparing((Problem each) -> each.check().counted()).reversed())
+            .toList();
+    if (all.isEmpty()) {
+      return;
+    }
+    Problem main = PreflightSummary.mainProblem(report).orElse(all.getFirst());
+    Optional<Problem> other =
+        all.stream()
+            .filter(each ->
+                each.link().open().stream().noneMatch(check -> check.name() == main.check().name()))
+            .findFirst();
+    page.blank();
+    problem(main);
+    other.ifPresent(this::problem);
+    int hidden = all.size() - (other.isPresent() ? 2 : 1);
+    if (hidden > 0) {
+      page.indented(STATUS_COLUMNS + GAP, "and " + hidden + " more (-v shows all)");
     }
   }
 
-  private void advice() {
-    if (report.pairs().stream().noneMatch(pair -> pair.measured())) {
+  private void problem(Problem problem) {
+    PathResult link = problem.link();
+    String reason = problem.check().reason();
+    // Some checks name the direction themselves, and it may be the reverse one.
+    boolean directed =
+        link.ends().index() == 0
+            && (reason.startsWith(link.ends().from() + " to ")
+                || reason.startsWith(link.ends().to() + " to "));
+    check(directed ? "" : link.ends().from() + " to " + link.target() + ", ", problem.check());
+  }
+
+  private void allProblems() {
+    // A problem of one member is the same for each link to it, and is printed once.
+    Map<List<PathCheck>, List<String>> alike = new LinkedHashMap<>();
+    for (PathResult pair : report.pairs()) {
+      alike.computeIfAbsent(pair.open(), first -> new ArrayList<>()).add(heading(pair));
+    }
+    alike.remove(List.of());
+    alike.forEach((checks, links) -> {
+      page.blank();
+      page.heading(shown(String.join(", ", links)));
+      for (PathCheck check : checks) {
+        check("", check);
+        if (check.advice() != null && !check.waived()) {
+          page.indented(STATUS_COLUMNS + GAP, check.advice());
+        }
+      }
+    });
+  }
+
+  private void check(String prefix, PathCheck check) {
+    String word = check.status().name();
+    page.labelled(
+        page.style().status(check.status(), word),
+        word.length(),
+        prefix + check.name().key() + ": " + check.reason() + (check.waived() ? " (ignored)" : ""),
+        STATUS_COLUMNS);
+  }
+
+  private void timing() {
+    if (report.pairs().stream().noneMatch(PathResult::measured)) {
       return;
     }
     ElectionTiming advised = report.advice().timing();
-    page.heading("timing");
-    page.labelled(
-        "etcd",
-        (advised == null || !report.advice().changes()
-                ? ""
-                : "--heartbeat-interval=%s --election-timeout=%s on every member: "
-                    .formatted(advised.heartbeat().toMillis(), advised.election().toMillis()))
-            + report.advice().reason());
     page.blank();
-  }
-
-  private void verdict() {
-    Status status = report.status();
-    long alike = report.deciding().stream().filter(pair -> pair.status() == status).count();
-    String word = status.key().toUpperCase(Locale.ROOT);
-    page.begun(
-        page.style().status(status, word),
-        word.length(),
-        "  " + summary(status, alike, report.deciding().size(), report.complete()));
-  }
-
-  /**
-   * The verdict in words.
-   *
-   * @param paths how many paths have this status
-   * @param all how many were probed
-   * @param complete whether these are all that there are
-   */
-  public static String summary(Status status, long paths, int all, boolean complete) {
-    String some = paths + " of " + all + " paths ";
-    return switch (status) {
-      case PASS -> "all paths carry etcd";
-      case INCONCLUSIVE ->
-          complete ? some + "could not be judged" : "stopped before all pairs were probed";
-      case WARN ->
-          some + (paths == 1 ? "has" : "have") + " a warning: check it before etcd runs there";
-      case FAIL -> some + (paths == 1 ? "is" : "are") + " not fit for etcd";
-    };
+    page.heading("Timing");
+    page.text(
+        (advised != null && report.advice().changes() ? CommandText.etcdFlags(advised) + ": " : "")
+            + report.advice().reason());
   }
 }

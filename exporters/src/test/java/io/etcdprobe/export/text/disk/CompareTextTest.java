@@ -1,9 +1,11 @@
 package io.etcdprobe.export.text.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.export.Comparisons;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import org.junit.jupiter.api.Test;
@@ -14,27 +16,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CompareTextTest {
 
   @Test
-  void shouldReadLikeThis() {
-    assertThat(text(Comparisons.stalling(), new Style(false, true, 80)))
-        .isEqualTo(
-            """
-            rank  run          verdict       measured
-               1  before.json  pass          /var/lib/etcd: ext4 on nvme0n1 (Samsung SSD
-                                             990), 60s
-               2  after.json   fail          /var/lib/etcd: ext4 on nvme0n1 (Samsung SSD
-                                             990), 60s
-
-                              before.json  after.json   ratio             95%  difference
-            data at risk               no         yes       -                -  worse
-            long stalls/min             0           1       -     over 0.00503  not shown
-            stalls/min                  0           2       -      over 0.0761  not shown
-            fdatasync p99          500µs       80ms     160       160 to 160  worse
-            write in a burst       504µs     9.77ms    19.4     19.2 to 19.5  worse
-            fdatasync p50          500µs        1ms    2.00     2.00 to 2.00  worse
-            bbolt commit p50         2ms        2ms    1.00     1.00 to 1.00  not shown
-
-            before.json is better than after.json: after.json can lose what etcd confirmed
-            """);
+  void matchesGoldenFiles() {
+    Style plain = new Style(false, true, 80);
+    Comparison tooShort = Comparisons.tooShort();
+    Golden.assertFitsScreen(text(tooShort, plain));
+    Golden.assertFitsScreen(text(Comparisons.stalling(), plain));
+    Golden.assertFitsScreen(text(Comparisons.three(), plain));
+    assertAll(
+        () -> Golden.assertMatches("compare-too-short.txt", text(tooShort, plain)),
+        () -> Golden.assertMatches("compare-worse.txt", text(Comparisons.stalling(), plain)),
+        () ->
+            Golden.assertMatches(
+                "compare-worse-verbose.txt",
+                text(Comparisons.stalling(), new Style(false, true, 80, true))));
   }
 
   @ParameterizedTest
@@ -42,9 +36,11 @@ class CompareTextTest {
   void shouldFitThePageAndLetNobodyMoveTheCursor(int width) {
     String text = text(Comparisons.three(), new Style(false, true, width));
 
-    assertThat(text).doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e").contains("better");
+    assertThat(text).doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e").contains("best");
     assertThat(text.lines()).allMatch(line -> TextWidth.of(line) <= width);
-    assertThat(text(Comparisons.three(), new Style(true, false, width)))
+    assertThat(text(Comparisons.three(), new Style(false, true, width, true)).lines())
+        .allMatch(line -> TextWidth.of(line) <= width);
+    assertThat(text(Comparisons.three(), new Style(true, false, width, true)))
         .doesNotContain("\u001b[2J");
   }
 

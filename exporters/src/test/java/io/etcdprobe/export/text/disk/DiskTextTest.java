@@ -6,73 +6,86 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
+import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class DiskTextTest {
 
   private static final Style PLAIN = new Style(false, true, 80);
 
-  @Test
-  void shouldReadLikeThisForAHealthyDisk() {
-    assertThat(text(Reports.healthy(), PLAIN)).isEqualTo(Expected.HEALTHY);
+  private static final Style VERBOSE = new Style(false, true, 80, true);
+
+  static Stream<Arguments> results() {
+    return Stream.of(
+        Arguments.of("healthy", Reports.healthy()),
+        Arguments.of("stalling", Reports.stalling()),
+        Arguments.of("stalls-once", Reports.stallsOnce()),
+        Arguments.of("hopeless", Reports.hopeless()),
+        Arguments.of("busy-cpus", Reports.slowedByCpus()),
+        Arguments.of("too-short", Reports.tooShort()),
+        Arguments.of("interrupted", Reports.empty()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("results")
+  void matchesGoldenFile(String name, DiskReport report) {
+    String text = text(report, PLAIN);
+
+    assertThat(text).startsWith(report.verdict().status() + "  ");
+    Golden.assertFitsScreen(text);
+    Golden.assertMatches("disk-" + name + ".txt", text);
   }
 
   @Test
-  void shouldReadLikeThisForADiskThatStalls() {
-    assertThat(text(Reports.stalling(), PLAIN)).isEqualTo(Expected.STALLING);
+  void printsStatisticsWithVerbose() {
+    Golden.assertMatches("disk-stalling-verbose.txt", text(Reports.stalling(), VERBOSE));
   }
 
   @Test
-  void shouldThinkOfWhoWroteDuringTheStallsBeforeItAdvisesAnything() {
+  void advisesStoppingAnotherWriterBeforeReplacingTheDisk() {
     OtherWriter backup = new OtherWriter(26, "backup", 315_000_000, 2);
-    OtherWriter before = new OtherWriter(27, "before", 300_000_000, 0);
+    OtherWriter before = new OtherWriter(27, "before", 400_000_000, 0);
     OtherWriter little = new OtherWriter(28, "little", 1000, 2);
 
-    String text = text(Reports.beside(Reports.stalling(), backup, before, little), PLAIN);
-    assertThat(text).contains("others wrote   backup (26) 315 MB, before (27) 300 MB, little (28)");
-    assertThat(text.substring(text.indexOf("  advice ")))
-        .startsWith(
-            "  advice       backup (26) wrote 315 MB to this disk, during 2 stalls: measure")
-        .contains("  advice       --heartbeat-interval=450")
-        .doesNotContain("before (27)", "little (28)");
-    assertThat(text(Reports.beside(Reports.healthy(), backup), PLAIN)).doesNotContain("  advice ");
+    assertThat(DiskAdvice.next(Reports.beside(Reports.stalling(), before, backup, little)))
+        .startsWith("Stop backup (pid 26)")
+        .doesNotContain("Replace", "before", "little");
+    assertThat(DiskAdvice.next(Reports.beside(Reports.healthy(), backup))).doesNotContain("backup");
   }
 
   @Test
-  void shouldStillEndWithAVerdictWhenNothingWasMeasured() {
-    assertThat(text(Reports.empty(), PLAIN).lines().toList().getLast())
-        .isEqualTo(
-            "INCONCLUSIVE: fdatasync: none was measured; run longer, and 3 more; interrupted");
+  void offersLongerTimeoutsOnlyForADiskThatIsUsuallyFast() {
+    assertThat(DiskAdvice.next(Reports.stallsOnce()))
+        .containsSubsequence("Replace", "--election-timeout=");
+    assertThat(DiskAdvice.next(Reports.hopeless())).startsWith("Replace").doesNotContain("timeout");
   }
 
   @Test
-  void shouldExplainItselfBeforeTheRun() {
-    StringBuilder out = new StringBuilder();
-    DiskReport report = Reports.stalling();
-    DiskHeader.render(
-        report.target(),
-        report.warnings(),
-        List.of("removed .etcd-probe-1-2, which a killed run had left"),
-        new DiskPlan(
-            WritePattern.ETCD,
-            150,
-            2300,
-            60_000_000_000L,
-            0,
-            2_000_000_000L,
-            false,
-            10_000_000_000L,
-            null),
-        PLAIN,
-        out);
+  void printsAForecastOnlyAfterALongRun() {
+    DiskReport minute = Reports.stalling();
+    WorkloadFacts hour =
+        RecordBuilder.from(minute.workload()).with("measuredNanos", 3_600_000_000_000L).build();
 
-    assertThat(out.toString()).isEqualTo(Expected.HEADER);
+    assertThat(ForecastText.of(minute)).isEqualTo("needs a run of at least 5m");
+    assertThat(ForecastText.of(RecordBuilder.from(minute).with("workload", hour).build()))
+        .startsWith("per day");
+  }
+
+  @Test
+  void quotesThePathInACommand() {
+    assertThat(DiskAdvice.next(Reports.named("/a b/`c"))).endsWith(" '/a b/'$'\\x60''c'`");
   }
 
   @Test
@@ -80,7 +93,7 @@ class DiskTextTest {
     assertThat(
             header(
                 new DiskPlan(WritePattern.DSYNC, 50, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
-        .contains("3s are too short to pass: that takes 382 writes; give --duration 10s or more");
+        .contains("3s is too short for an OK, which takes 382 writes. Use --duration 10s or more.");
     assertThat(
             header(new DiskPlan(WritePattern.DSYNC, 0, 2300, 3_000_000_000L, 0, 0, false, 0, null)))
         .doesNotContain("too short");
@@ -88,8 +101,7 @@ class DiskTextTest {
 
   private static String header(DiskPlan plan) {
     StringBuilder out = new StringBuilder();
-    DiskHeader.render(
-        Reports.healthy().target(), List.of(), List.of(), plan, new Style(false, true, 200), out);
+    DiskHeader.render("/var/lib/etcd", plan, new Style(false, true, 200), out);
     return out.toString();
   }
 
@@ -99,7 +111,7 @@ class DiskTextTest {
         List.of(Reports.healthy(), Reports.stalling(), Reports.empty(), Reports.hostile())) {
       for (int width = 40; width <= 200; width++) {
         int most = width;
-        assertThat(text(report, new Style(false, true, width)).lines())
+        assertThat(text(report, new Style(false, true, width, true)).lines())
             .allMatch(line -> line.length() <= most, "at most " + most + " wide");
       }
     }
@@ -107,13 +119,11 @@ class DiskTextTest {
 
   @Test
   void shouldNotLetAnybodysNamesReachTheTerminalAsCommands() {
-    for (Style style : List.of(PLAIN, new Style(false, false, 60))) {
+    for (Style style : List.of(PLAIN, VERBOSE, new Style(false, false, 60, true))) {
       String text = text(Reports.hostile(), style);
       StringBuilder header = new StringBuilder();
       DiskHeader.render(
-          Reports.hostile().target(),
-          Reports.hostile().warnings(),
-          List.of(),
+          "/\u001b[2J\r",
           new DiskPlan(WritePattern.FIO, 0, 1, 0, 7, 0, true, 0, null),
           style,
           header);
@@ -124,13 +134,13 @@ class DiskTextTest {
 
   @Test
   void shouldUseOnlyAsciiWhereNothingElseCanBeShown() {
-    assertThat(text(Reports.stalling(), new Style(false, false, 80))).matches("\\p{ASCII}*");
+    assertThat(text(Reports.stalling(), new Style(false, false, 80, true))).matches("\\p{ASCII}*");
   }
 
   @Test
   void shouldPaintTheVerdictOnlyWhenColoursAreWanted() {
     assertThat(text(Reports.stalling(), new Style(true, true, 80)))
-        .contains("\u001b[31mFAIL:\u001b[0m");
+        .contains("\u001b[31mCRITICAL\u001b[0m");
     assertThat(text(Reports.stalling(), PLAIN)).doesNotContain("\u001b");
   }
 

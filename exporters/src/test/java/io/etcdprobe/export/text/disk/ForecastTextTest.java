@@ -23,14 +23,14 @@ class ForecastTextTest {
 
     assertThat(ForecastText.of(forecast, TIMING))
         .isEqualTo(
-            "no stall beyond 100ms in 60s: fewer than 4,300 a day (95%); 3h without one"
-                + " would exclude one an hour");
+            "no stalls over 100ms in 60s, so expect fewer than 4,300 a day (95% confidence); 2h59m"
+                + " without a stall would rule out one per hour");
     assertThat(
             ForecastText.of(
                 StallForecaster.of(new StallHistory(List.of(), 200 * MINUTE, 9), TIMING, 3),
                 TIMING))
-        .endsWith("fewer than 22 a day (95%)");
-    assertThat(ForecastText.advice(forecast)).isNull();
+        .endsWith("fewer than 22 a day (95% confidence)");
+    assertThat(forecast.advice().changes()).isFalse();
   }
 
   @Test
@@ -38,11 +38,11 @@ class ForecastTextTest {
     Forecast forecast = StallForecaster.of(history(1, 1500), TIMING, 3);
 
     assertThat(ForecastText.of(forecast, TIMING))
-        .contains("15 to 16,000 late heartbeats", " lost leaderships", "at least ")
+        .contains("15 to 16,000 late heartbeats", " elections", "at least ")
         .doesNotContain("(no stall was that long)");
-    assertThat(ForecastText.advice(forecast))
-        .startsWith("--heartbeat-interval=340 --election-timeout=3400 on every member: ")
-        .contains("took 1.5s", "carries 3s");
+    assertThat(ForecastText.timing(forecast))
+        .startsWith("--heartbeat-interval=340 --election-timeout=3400: ")
+        .contains("took 1.5s", "tolerates 3s");
   }
 
   @Test
@@ -50,7 +50,7 @@ class ForecastTextTest {
     Forecast forecast = StallForecaster.of(history(8, 300), TIMING, 3);
 
     assertThat(ForecastText.of(forecast, TIMING))
-        .contains("late heartbeats (", "lost leaderships (no stall was that long)");
+        .contains("late heartbeats (", "elections (no stall was that long)");
   }
 
   @Test
@@ -64,7 +64,7 @@ class ForecastTextTest {
     Forecast forecast =
         StallForecaster.of(new StallHistory(spells, 10 * MINUTE, 90_000), TIMING, 3);
 
-    assertThat(ForecastText.of(forecast, TIMING)).contains("by a fit of the shorter stalls");
+    assertThat(ForecastText.of(forecast, TIMING)).contains("extrapolated from shorter stalls");
   }
 
   @Test
@@ -73,7 +73,7 @@ class ForecastTextTest {
 
     assertThat(ForecastText.of(forecast, TIMING))
         .contains("without writes (")
-        .doesNotContain("heartbeats", "leaderships");
+        .doesNotContain("heartbeats", "elections");
   }
 
   private static StallHistory history(int count, int millis) {

@@ -37,12 +37,16 @@ final class RaidState {
       notes.add(
           note(
               name
-                  + " is busy with all of its disks ("
+                  + " is busy ("
                   + action
-                  + "), which makes writes slower: measure again when that is over, see"
-                  + " /proc/mdstat"));
+                  + "), which slows writes. Wait until it ends: `cat /proc/mdstat`"));
     } else if (missing != null && missing > 0) {
-      notes.add(note(name + " lacks " + missing + " of its disks: replace them, see /proc/mdstat"));
+      notes.add(
+          note(
+              name
+                  + " is missing "
+                  + missing
+                  + " of its disks. Replace the failed disks: `cat /proc/mdstat`"));
     }
     Path slaves = device.resolve("slaves");
     if (Files.isDirectory(slaves)) {
@@ -58,6 +62,6 @@ final class RaidState {
   }
 
   private static TargetWarning note(String text) {
-    return new TargetWarning("raid", text, false);
+    return new TargetWarning(TargetWarning.RAID, text, false);
   }
 }

@@ -121,13 +121,12 @@ public final class TargetInspector {
       if (limit != null) {
         return List.of(
             new TargetWarning(
-                "io-limit",
-                "etcd-probe's control group may make only "
+                TargetWarning.IO_LIMIT,
+                "etcd-probe's cgroup is limited to "
                     + limit
-                    + " a second to "
+                    + " per second on "
                     + disk
-                    + ": this limit, not the disk, may cause what is slow here; measure without it,"
-                    + " unless etcd has the same one",
+                    + ". Measure without that limit, unless etcd has it too.",
                 false));
       }
     }

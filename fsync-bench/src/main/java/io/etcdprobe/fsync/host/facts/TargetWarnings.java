@@ -66,45 +66,41 @@ final class TargetWarnings {
       warnings.add(
           judged(
               "tmpfs",
-              type + " is memory: etcd's data would be gone after a reboot; put etcd on a disk"));
+              type + " is in memory, so a reboot erases etcd's data. Put etcd on a disk."));
     } else if (type.equals("overlay")) {
       warnings.add(
           judged(
               "overlay",
-              "overlay is a container's own layer, gone with the container; mount a volume for"
-                  + " etcd's data"));
+              "overlay is a container's own layer, which is deleted with the container. Mount a"
+                  + " volume for etcd's data."));
     } else if (NETWORK.contains(type)) {
       warnings.add(
           judged(
               "network-file-system",
               type
-                  + " is a network file system: a fault of the network stalls etcd; use a local"
-                  + " disk"));
+                  + " is a network file system, so any network fault stalls etcd. Use a local"
+                  + " disk."));
     } else if (SHARED.contains(type)) {
       warnings.add(
           judged(
               "host-directory",
               type
-                  + " is a directory of the host, which this virtual machine shares: the host"
-                  + " decides whether data is durable; put etcd on a disk of this machine"));
+                  + " is shared with the hypervisor's host, so writes may not be durable. Put etcd"
+                  + " on a disk of this machine."));
     } else if (type.startsWith("fuse")) {
       warnings.add(
           judged(
               "fuse",
               type
-                  + " is a file system in user space: its program decides whether data is"
-                  + " durable"));
+                  + " is a FUSE file system, so writes may not be durable. Put etcd on ext4 or"
+                  + " XFS."));
     } else if (COPY_ON_WRITE.contains(type)) {
       warnings.add(
           info(
               "copy-on-write",
               type
-                  + " writes every block to a new place, so preallocating segments does not help"
-                  + " it"
-                  + (type.equals("btrfs")
-                      ? "; one durable append of 2.3 KB costs about 140 KB written with metadata"
-                          + " kept twice (DUP)"
-                      : "")));
+                  + " is copy-on-write, so etcd's small appends cause much larger writes"
+                  + (type.equals("btrfs") ? " (about 140 KB each)" : "")));
     }
   }
 
@@ -114,10 +110,9 @@ final class TargetWarnings {
         warnings.add(
             judged(
                 "nobarrier",
-                "mounted with "
+                "the file system is mounted with "
                     + option
-                    + ": fdatasync does not reach the medium, and a power cut can lose what"
-                    + " etcd confirmed; remount with barriers"));
+                    + ", so a power cut can lose data. Remount it without that option."));
       }
     }
   }
@@ -132,21 +127,21 @@ final class TargetWarnings {
           judged(
               "memory-device",
               device.name()
-                  + " is memory: etcd's data would be gone after a reboot; put etcd on a disk"));
+                  + " is in memory, so a reboot erases etcd's data. Put etcd on a disk."));
     }
     if (device.name().startsWith("loop")) {
       warnings.add(
           info(
               "loop",
-              device.name() + " is a file on another file system: the latencies of both add up"));
+              device.name()
+                  + " is a file on another file system, so the latencies of both add up"));
     }
     if (Boolean.TRUE.equals(device.rotational()) && !isVirtual(device) && !isGuest(target)) {
       warnings.add(
           info(
               "rotational",
               device.name()
-                  + " is a spinning disk, as far as the kernel knows: then expect 10ms and more"
-                  + " for each fdatasync; a RAID controller may hide that it has SSDs"));
+                  + " reports that it is a spinning disk, where fsync usually takes 10ms or more"));
     }
   }
 
@@ -174,16 +169,15 @@ final class TargetWarnings {
       warnings.add(
           judged(
               "small-volume",
-              "the volume is too small for etcd, which keeps six WAL segments of 64 MB beside its"
-                  + " database: on 256 MB it ended after 66 MB of writes; give it 384 MB and room"
-                  + " for its quota (2 GB by default)"));
+              "the volume is too small for etcd. Give it 384 MB for the WAL, plus the database"
+                  + " quota (2 GB by default)."));
     }
     if (target.totalBytes() > 0 && target.freeBytes() < target.totalBytes() / 10) {
       warnings.add(
           info(
               "nearly-full",
-              "less than a tenth of the file system is free: it gets slower, and etcd stops when it"
-                  + " is full"));
+              "the file system is over 90% full, and etcd exits when it fills up. Free some"
+                  + " space."));
     }
   }
 
@@ -198,13 +192,11 @@ final class TargetWarnings {
     return Optional.of(
         judged(
             "not-durable",
-            "fdatasync is too fast to be durable, unless the drive has power-loss protection: a"
-                + " cache confirms writes that a power cut can lose. Find out whether the drive has"
-                + " that protection; on a virtual machine, find out the disk's cache mode"
-                + " (writeback without flushes)"
+            "fsync is so fast that it may not be durable. "
                 + (target.fileSystem().equals("zfs")
-                    ? "; on ZFS, look at the dataset first (zfs get sync)"
-                    : "")));
+                    ? "Check that sync is not disabled: `zfs get sync`"
+                    : "Check that the drive has power-loss protection, or that the hypervisor's"
+                        + " disk cache honors flushes.")));
   }
 
   /**

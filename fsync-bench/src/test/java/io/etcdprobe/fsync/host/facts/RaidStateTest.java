@@ -31,7 +31,7 @@ class RaidStateTest {
         .singleElement()
         .extracting(TargetWarning::text)
         .asString()
-        .startsWith("md0 is busy with all of its disks (check), which makes writes slower");
+        .startsWith("md0 is busy (check), which slows writes");
   }
 
   @Test
@@ -43,7 +43,8 @@ class RaidStateTest {
 
     assertThat(RaidState.of(devices.resolve("md0")))
         .extracting(TargetWarning::text)
-        .containsExactly("md0 lacks 1 of its disks: replace them, see /proc/mdstat");
+        .containsExactly(
+            "md0 is missing 1 of its disks. Replace the failed disks: `cat /proc/mdstat`");
     assertThat(RaidState.of(devices.resolve("md1"))).isEmpty();
     assertThat(RaidState.of(devices.resolve("gone"))).isEmpty();
   }

@@ -172,7 +172,7 @@ class TargetInspectorTest {
           assertThat(warning.code()).isEqualTo("io-limit");
           assertThat(warning.judged()).isFalse();
           assertThat(warning.text())
-              .startsWith("etcd-probe's control group may make only 120 writes a second to vda");
+              .startsWith("etcd-probe's cgroup is limited to 120 writes per second on vda");
         });
     assertThat(IoLimits.own(proc, root.resolve("sys/fs/cgroup"), "254:1"))
         .as("that of 254:16")
@@ -184,7 +184,8 @@ class TargetInspectorTest {
     Files.writeString(first.resolve("blkio.throttle.write_iops_device"), "254:0 0\n");
     Files.writeString(first.resolve("blkio.throttle.write_bps_device"), "254:0 5000000\n");
     Files.writeString(proc.resolve("self/cgroup"), "7:cpu:/x\n4:blkio:/docker/1f\n0::/other\n");
-    assertThat(there.warnings(target).toString()).contains("only 5000000 bytes a second to vda");
+    assertThat(there.warnings(target).toString())
+        .contains("limited to 5000000 bytes per second on vda");
   }
 
   @Test
@@ -216,7 +217,7 @@ class TargetInspectorTest {
         .hasValueSatisfying(warning -> {
           assertThat(warning.code()).isEqualTo("not-durable");
           assertThat(warning.judged()).isTrue();
-          assertThat(warning.text()).contains("power-loss protection", "cache mode");
+          assertThat(warning.text()).contains("power-loss protection", "disk cache");
         });
     assertThat(inspector.notDurable(target("ext4"), 15_000)).isEmpty();
     assertThat(inspector.notDurable(target("ext4"), 0)).isEmpty();

@@ -23,6 +23,6 @@ public record Limits(double soft, double hard) {
 
   /** Returns the status of a value of which more is worse. */
   public Status judge(double value) {
-    return value >= hard ? Status.FAIL : value >= soft ? Status.WARN : Status.PASS;
+    return value >= hard ? Status.CRITICAL : value >= soft ? Status.WARNING : Status.OK;
   }
 }

@@ -3,21 +3,21 @@ package io.etcdprobe.core.common.limit;
 import io.etcdprobe.core.common.json.Keyed;
 
 /**
- * The result of a check, from best to worst. The worst of several counts: a certain problem before
- * an inconclusive one, and that before a pass.
+ * The result of comparing a measurement with its limits, from best to worst. A known problem ranks
+ * worse than an unknown result.
  */
 public enum Status implements Keyed {
   /** Within the soft limit, with the wanted confidence. */
-  PASS,
+  OK,
 
-  /** The samples do not decide. */
-  INCONCLUSIVE,
+  /** There are too few samples, or the value is too close to the limit. */
+  UNKNOWN,
 
   /** Beyond the soft limit. */
-  WARN,
+  WARNING,
 
   /** Beyond the hard limit. */
-  FAIL;
+  CRITICAL;
 
   /** Returns the worse of the two, which is the later in this enum. */
   public Status worse(Status other) {

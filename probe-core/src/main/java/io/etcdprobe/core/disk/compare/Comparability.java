@@ -7,9 +7,11 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -33,6 +35,9 @@ final class Comparability {
 
   /** Fewer pauses of a host explain no difference between two runs. */
   private static final int HOST_STALLS = 3;
+
+  private static final Set<String> CPU_WARNINGS =
+      Set.of(TargetWarning.CPU_CONTENTION, TargetWarning.CPU_LIMIT);
 
   private final List<String> names;
   private final List<DiskReport> runs;
@@ -75,7 +80,7 @@ final class Comparability {
     DiskReport report = runs.get(run);
     if (report.latency(Phase.WAL_FSYNC).isEmpty() || report.workload().measuredNanos() <= 0) {
       throw new IncomparableException(
-          names.get(run) + " has no samples, so there is nothing to compare; run disk once more");
+          names.get(run) + " has no samples. Run etcd-probe disk again.");
     }
   }
 
@@ -90,7 +95,7 @@ final class Comparability {
               + (names.get(one).equals(names.get(other))
                   ? " is given twice"
                   : " and " + names.get(other) + " are the same run")
-              + "; give the results of different runs");
+              + ". Pass the results of different runs.");
     }
   }
 
@@ -112,7 +117,7 @@ final class Comparability {
               + names.get(second)
               + " cannot be compared: they were measured with "
               + difference
-              + "; measure both alike");
+              + ". Measure both with the same options.");
     }
   }
 
@@ -120,15 +125,15 @@ final class Comparability {
     WorkloadFacts one = runs.getFirst().workload();
     WorkloadFacts other = runs.get(run).workload();
     if (apart(perSecond(one), perSecond(other)) > ALIKE) {
-      differ(run, "a --rate of " + rate(one), rate(other), "the load's");
+      differ(run, "a --rate of " + rate(one), rate(other), "the load");
     }
     if (apart(one.sizeBytes(), other.sizeBytes()) > ALIKE) {
-      differ(run, "a --size of " + one.sizeBytes(), "" + other.sizeBytes(), "the load's");
+      differ(run, "a --size of " + one.sizeBytes(), "" + other.sizeBytes(), "the load");
     }
     if (!one.timing().equals(other.timing())) {
       notes.add(
           names.get(run)
-              + " was judged for another heartbeat interval or election timeout than "
+              + " used a different heartbeat interval or election timeout than "
               + names.getFirst()
               + ", so their stalls are not compared");
     }
@@ -148,8 +153,7 @@ final class Comparability {
               + names.getFirst()
               + " for "
               + LatencyText.of(one.measuredNanos())
-              + ": late effects, such as the end of a credit of writes, can only be in the longer"
-              + " one");
+              + ", so only the longer run can show burst credits running out");
     }
   }
 
@@ -157,18 +161,15 @@ final class Comparability {
     if (runs.get(run).workload().interrupted()) {
       notes.add(
           names.get(run)
-              + " was ended by a signal after "
-              + LatencyText.of(runs.get(run).workload().measuredNanos())
-              + "; only this time counts");
+              + " was interrupted after "
+              + LatencyText.of(runs.get(run).workload().measuredNanos()));
     }
   }
 
   private void noteOwnLimit(int run) {
-    if (runs.get(run).warnings().stream().anyMatch(each -> each.code().equals("io-limit"))) {
-      notes.add(
-          names.get(run)
-              + " was measured with a limit on its own writes: this limit, not the disk, may make"
-              + " it slower");
+    if (runs.get(run).warnings().stream()
+        .anyMatch(each -> each.code().equals(TargetWarning.IO_LIMIT))) {
+      notes.add(names.get(run) + " was measured with an I/O limit, which may have slowed it down");
     }
   }
 
@@ -176,13 +177,13 @@ final class Comparability {
     TargetFacts one = runs.getFirst().target();
     TargetFacts other = runs.get(run).target();
     if (!one.fileSystem().equals(other.fileSystem())) {
-      differ(run, one.fileSystem(), other.fileSystem(), "the file system's");
+      differ(run, one.fileSystem(), other.fileSystem(), "the file system");
       return;
     }
     String only = without(one, other);
     String otherOnly = without(other, one);
     if (!only.equals(otherOnly)) {
-      differ(run, "the mount options " + only, otherOnly, "theirs");
+      differ(run, "the mount options " + only, otherOnly, "these options");
     }
   }
 
@@ -192,7 +193,7 @@ final class Comparability {
     return options.isEmpty() ? "none of these" : String.join(",", options);
   }
 
-  private void differ(int run, String first, String other, String whose) {
+  private void differ(int run, String first, String other, String cause) {
     notes.add(
         names.getFirst()
             + " was measured with "
@@ -201,8 +202,8 @@ final class Comparability {
             + names.get(run)
             + " with "
             + other
-            + ": part of the difference may be "
-            + whose);
+            + ", so part of the difference may come from "
+            + cause);
   }
 
   /** One note for all runs, because a node that is busy once mostly is so each time. */
@@ -213,11 +214,7 @@ final class Comparability {
             .mapToObj(names::get)
             .collect(joining(", "));
     if (!busy.isEmpty()) {
-      notes.add(
-          "processors were busy during "
-              + busy
-              + ": part of the latencies is not the disk's; measure on idle nodes, or each disk"
-              + " several times in turn");
+      notes.add("the CPUs were busy during " + busy + ", which added to the latencies");
     }
   }
 
@@ -228,7 +225,7 @@ final class Comparability {
   static boolean isBusy(DiskReport run) {
     Double steal = run.host().stealRatio();
     return (steal != null && steal >= STEAL)
-        || run.warnings().stream().anyMatch(warning -> warning.code().equals("cpu-contention"))
+        || run.warnings().stream().anyMatch(warning -> CPU_WARNINGS.contains(warning.code()))
         || run.stalls().stream().filter(stall -> stall.origin() == StallOrigin.HOST).count()
             >= HOST_STALLS;
   }

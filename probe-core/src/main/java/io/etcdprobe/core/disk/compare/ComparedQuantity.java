@@ -17,8 +17,8 @@ public enum ComparedQuantity implements Keyed {
   UNSAFE("unsafe", "data at risk"),
 
   /**
-   * Stalls a minute that may cost a leader its leadership: (E-1)H and longer. Stalls that come
-   * together count as one.
+   * Stalls per minute that are long enough to trigger an election. Stalls that come together count
+   * as one.
    */
   LONG_STALLS("long_stalls_per_minute", "long stalls/min"),
 
@@ -26,19 +26,19 @@ public enum ComparedQuantity implements Keyed {
   STALLS("stalls_per_minute", "stalls/min"),
 
   /** p99 of fdatasync(2) on the WAL, nanoseconds. */
-  WAL_FSYNC_P99("wal_fsync_p99", "fdatasync p99"),
+  WAL_FSYNC_P99("wal_fsync_p99", "fsync p99"),
 
   /**
    * Time of one durable write where each begins when the one before it is done, nanoseconds. It
    * shows a cap on writes, which paced latencies do not.
    */
-  BURST_WRITE("burst_write", "write in a burst"),
+  BURST_WRITE("burst_write", "sequential write"),
 
   /** Median of fdatasync(2) on the WAL, nanoseconds. */
-  WAL_FSYNC_P50("wal_fsync_p50", "fdatasync p50"),
+  WAL_FSYNC_P50("wal_fsync_p50", "fsync p50"),
 
   /** Median of bbolt's commit, nanoseconds. There are too few commits for their p99. */
-  BACKEND_COMMIT_P50("backend_commit_p50", "bbolt commit p50");
+  BACKEND_COMMIT_P50("backend_commit_p50", "commit p50");
 
   private final String key;
   private final String label;

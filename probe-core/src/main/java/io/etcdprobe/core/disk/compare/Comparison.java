@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param tool what compared them
  * @param summary the result in one sentence
- * @param notWorse whether no run is worse than the first: pass, fail or inconclusive, as the exit
+ * @param notWorse whether no run is worse than the first: ok, critical or unknown, as the exit
  *     status of {@code --fail-if worse}
  * @param runs in the order in which they were given
  * @param pairs every two of them
@@ -40,19 +40,18 @@ public record Comparison(
   }
 
   /**
-   * Whether no run is worse than the first: {@link Status#FAIL} if one really is; {@link
-   * Status#INCONCLUSIVE} if busy processors may have made the difference, or if the runs are too
-   * short to show even an fdatasync p99 that is twice as long; else {@link Status#PASS}.
+   * Whether no run is worse than the first: {@link Status#CRITICAL} if one really is; {@link
+   * Status#UNKNOWN} if busy processors may have made the difference, or if the runs are too short
+   * to show even an fdatasync p99 that is twice as long; else {@link Status#OK}.
    */
   static Status notWorse(List<ComparedRun> runs, List<Pair> pairs) {
-    Status status = Status.PASS;
+    Status status = Status.OK;
     for (Pair pair : withFirst(pairs)) {
       status =
           status.worse(
               switch (pair.outcome()) {
-                case BETTER, NO_DIFFERENCE ->
-                    pair.leavesTailOpen() ? Status.INCONCLUSIVE : Status.PASS;
-                case WORSE -> pair.isDoubtful(runs) ? Status.INCONCLUSIVE : Status.FAIL;
+                case BETTER, NO_DIFFERENCE -> pair.leavesTailOpen() ? Status.UNKNOWN : Status.OK;
+                case WORSE -> pair.isDoubtful(runs) ? Status.UNKNOWN : Status.CRITICAL;
               });
     }
     return status;

@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 /** The result of a comparison in one sentence. */
 final class Summary {
 
+  private static final String TOO_SHORT =
+      "can't tell which disk is better, because the runs are too short";
+
   private final List<ComparedRun> runs;
   private final List<Pair> pairs;
 
@@ -21,25 +24,26 @@ final class Summary {
     Summary summary = new Summary(runs, pairs);
     return (runs.size() == 2 ? summary.ofTwo() : summary.ofMany())
         + (pairs.stream().anyMatch(pair -> pair.isDoubtful(runs))
-            ? "; but processors were busy, so the disk need not be the cause"
+            ? "; but the CPUs were busy, so the disk may not be the cause"
             : "");
   }
 
   /** The caveat for a run that is better only in medians. */
   private static String tail(Stream<Pair> won) {
     return won.anyMatch(Pair::leavesTailOpen)
-        ? "; but the runs are too short to rule out an fdatasync p99 that is twice as long"
+        ? "; but the runs are too short to compare the fsync p99"
         : "";
   }
 
   private String ofTwo() {
     Pair pair = pairs.getFirst();
     if (pair.outcome() == ComparisonOutcome.NO_DIFFERENCE) {
-      return "no difference shown between "
-          + runs.get(0).name()
-          + " and "
-          + runs.get(1).name()
-          + mayHide(pair);
+      return pair.leavesTailOpen()
+          ? TOO_SHORT
+          : "no significant difference between "
+              + runs.get(0).name()
+              + " and "
+              + runs.get(1).name();
     }
     return better(pair);
   }
@@ -47,10 +51,12 @@ final class Summary {
   private String ofMany() {
     List<ComparedRun> best = runs.stream().filter(run -> run.rank() == 1).toList();
     if (best.isEmpty()) {
-      return "no run is the best: each is worse than another one in something";
+      return "no disk is the best, because each is worse than another in some way";
     }
     if (best.size() == runs.size()) {
-      return "no difference shown between any of the " + runs.size() + " runs";
+      return pairs.stream().anyMatch(Pair::leavesTailOpen)
+          ? TOO_SHORT
+          : "no significant difference between the " + runs.size() + " runs";
     }
     String names = best.stream().map(ComparedRun::name).collect(joining(" and "));
     return best.size() == 1
@@ -59,14 +65,14 @@ final class Summary {
             + runs.size()
             + beatsAll(best.getFirst())
             + tail(beaten(best.getFirst()))
-        : names + " are the best of " + runs.size() + "; no difference shown between them";
+        : names + " are the best of " + runs.size() + ", with no significant difference";
   }
 
   private String beatsAll(ComparedRun best) {
     long beaten = beaten(best).count();
     return beaten == runs.size() - 1
         ? ""
-        : ", though no difference is shown to " + (runs.size() - 1 - beaten) + " of them";
+        : ", but not significantly better than " + (runs.size() - 1 - beaten) + " of them";
   }
 
   /** The best run's pairs with those that are worse. */
@@ -92,39 +98,18 @@ final class Summary {
         + " is better than "
         + loser.name()
         + ": "
-        + why(decisive, secondWins ? decisive.ratio() : decisive.ratio().inverse(), winner, loser)
+        + why(decisive.figure(), winner, loser)
         + (but.isEmpty() ? "" : "; but worse in " + but)
         + tail(Stream.of(pair));
   }
 
-  private static String why(
-      Difference decisive, Ratio ratio, ComparedRun winner, ComparedRun loser) {
-    ComparedQuantity figure = decisive.figure();
+  private static String why(ComparedQuantity figure, ComparedRun winner, ComparedRun loser) {
     return figure == ComparedQuantity.UNSAFE
-        ? loser.name() + " can lose what etcd confirmed"
+        ? loser.name() + " can lose data"
         : figure.label()
             + " "
             + figure.text(Objects.requireNonNull(winner.figures().get(figure)))
-            + " against "
-            + figure.text(Objects.requireNonNull(loser.figures().get(figure)))
-            + ", "
-            + ratio.estimateText()
-            + " times (95%: "
-            + ratio.intervalText()
-            + ")";
-  }
-
-  /** How large a difference may be all the same. */
-  private static String mayHide(Pair pair) {
-    return pair.differences().stream()
-        .filter(difference -> difference.figure() == ComparedQuantity.WAL_FSYNC_P99)
-        .map(difference ->
-            difference.ratio().low() > 0 && Double.isFinite(difference.ratio().high())
-                ? "; the second one's fdatasync p99 is "
-                    + difference.ratio().intervalText()
-                    + " times the first one's (95%)"
-                : "; the runs are too short to show much: measure a minute or more with --full")
-        .findFirst()
-        .orElse("");
+            + " vs. "
+            + figure.text(Objects.requireNonNull(loser.figures().get(figure)));
   }
 }

@@ -5,7 +5,7 @@ import io.etcdprobe.core.common.json.Keyed;
 /**
  * What the stalls that were seen mean for a day of a cluster whose leader has this disk.
  *
- * @param stallsSeen stalls of (E-1)H and more, which can cost the leadership
+ * @param stallsSeen stalls that are long enough to trigger an election
  * @param lossesPerDay leadership losses a day from these stalls, each with its probability
  * @param upperPerDay upper 95 % limit (one-sided) of such stalls a day: the rule of three
  * @param hourlyExcludedByNanos how long a run without any such stall must be to exclude one an hour
@@ -16,7 +16,7 @@ import io.etcdprobe.core.common.json.Keyed;
  * @param longestNanos the longest of them, nanoseconds; 0 if there was none
  * @param basis what the leadership losses rest on: stalls that were long enough, a fit of shorter
  *     ones, or neither, which gives only an upper limit
- * @param lateHeartbeatsPerDay heartbeats that leave more than 2H after the last, as
+ * @param lateHeartbeatsPerDay heartbeats that leave more than two intervals after the last, as
  *     etcd_server_heartbeat_send_failures_total counts them: one for each follower
  * @param leadershipLossesPerDay times that a leader on this disk loses its leadership
  * @param lostWriteSecondsPerDay seconds in which the cluster confirms no write because of stalls

@@ -26,36 +26,30 @@ final class TimingAdvisor {
     long longest = history.longestNanos();
     String watched = LatencyText.of(history.exposureNanos());
     if (longest == 0) {
-      return new TimingAdvice(
-          timing, false, "no stall in " + watched + " speaks against the present timing");
+      return new TimingAdvice(timing, false, "there were no stalls in " + watched);
     }
     if (members < 3) {
       return new TimingAdvice(
-          timing, false, "no other member can take the lead, whatever the timing is");
+          timing, false, "with fewer than 3 members, a stall cannot trigger an election");
     }
     double bear = bear(history, tail);
     String seen = "the longest stall in " + watched + " took " + LatencyText.of(longest);
     if (bear <= timing.leadershipAtRiskNanos()) {
       return new TimingAdvice(
-          timing, false, seen + ", and the present timing carries " + LatencyText.of(bear));
+          timing, false, seen + ", and the current timing tolerates " + LatencyText.of(bear));
     }
     ElectionTiming advised = carrying(bear, timing);
     if (advised == null) {
       return new TimingAdvice(
-          null,
-          true,
-          seen
-              + ": etcd accepts no timing that carries "
-              + LatencyText.of(bear)
-              + "; use another disk");
+          null, true, seen + ", and no timing that etcd accepts tolerates " + LatencyText.of(bear));
     }
     return new TimingAdvice(
         advised,
         true,
         seen
-            + "; this timing carries "
+            + "; this timing tolerates "
             + LatencyText.of(bear)
-            + ", but a dead leader is noticed only after "
+            + ", but replacing a dead leader then takes "
             + LatencyText.of(advised.election().toNanos())
             + " or more");
   }

@@ -53,25 +53,19 @@ public record SpikeVerdict(
     Status status;
     String text;
     if (guilty > 0) {
-      status = Status.FAIL;
-      text =
-          guilty
-              + " of "
-              + requests(requests)
-              + " took over "
-              + limit
-              + ": expect etcd to be unstable on this disk";
+      status = Status.CRITICAL;
+      text = guilty + " of " + requests(requests) + " took over " + limit + ", too slow for etcd";
     } else if (onlyWarmup > 0) {
-      status = Status.WARN;
+      status = Status.WARNING;
       text = "only the first of " + requests(requests) + " took over " + limit + " (warm-up)";
     } else if (own > 0) {
-      status = Status.INCONCLUSIVE;
-      text = own + " over " + limit + " fell into a pause of the probe itself; run it again";
+      status = Status.UNKNOWN;
+      text = "etcd-probe itself paused during every request over " + limit + ". Run it again.";
     } else if (counted <= 0) {
-      status = Status.INCONCLUSIVE;
-      text = "no request was made that counts; make more (-c)";
+      status = Status.UNKNOWN;
+      text = "no request was measured after the warm-up. Use a larger -c.";
     } else {
-      status = Status.PASS;
+      status = Status.OK;
       text =
           "none of "
               + requests(requests)
@@ -79,7 +73,7 @@ public record SpikeVerdict(
               + limit
               + "; up to "
               + percent(rarest(counted))
-              + " of all may still (95% sure)";
+              + " could still be slower";
     }
     return new SpikeVerdict(status, text, thresholdNanos, requests, over, spikes);
   }

@@ -92,8 +92,8 @@ class DiskComparisonTest {
 
     assertThat(comparison.runs()).extracting(ComparedRun::rank).containsExactly(3, 1, 4, 1);
     assertThat(comparison.summary())
-        .isEqualTo("1 and 3 are the best of 4; no difference shown between them");
-    assertThat(comparison.notWorse()).isEqualTo(Status.FAIL);
+        .isEqualTo("1 and 3 are the best of 4, with no significant difference");
+    assertThat(comparison.notWorse()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
@@ -104,34 +104,31 @@ class DiskComparisonTest {
 
     assertThat(comparison.pairs().getFirst().outcome()).isEqualTo(ComparisonOutcome.BETTER);
     assertThat(comparison.summary())
-        .startsWith("1 is better than 0: stalls/min 0 against ")
-        .endsWith("; but worse in fdatasync p99, fdatasync p50, bbolt commit p50");
+        .startsWith("1 is better than 0: stalls/min 0 vs. ")
+        .endsWith("; but worse in fsync p99, fsync p50, commit p50");
   }
 
   @Test
   void shouldNotCallADiskGoodEnoughAfterAMoment() {
-    assertThat(compared(DISK.run(40, 1), DISK.run(40, 2)).notWorse()).isEqualTo(Status.PASS);
+    assertThat(compared(DISK.run(40, 1), DISK.run(40, 2)).notWorse()).isEqualTo(Status.OK);
 
     Comparison moment = compared(DISK.run(4, 1), DISK.run(4, 2));
 
-    assertThat(moment.notWorse()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(moment.summary()).contains("too short to show much");
+    assertThat(moment.notWorse()).isEqualTo(Status.UNKNOWN);
+    assertThat(moment.summary()).startsWith("can't tell which disk is better");
   }
 
   @Test
   void shouldNotBlameADiskForBusyProcessors() {
     DiskReport first = DISK.run(40, 1);
     DiskReport slower = DISK.times(2).run(40, 2);
-    assertThat(compared(first, slower).notWorse()).isEqualTo(Status.FAIL);
+    assertThat(compared(first, slower).notWorse()).isEqualTo(Status.CRITICAL);
 
     Comparison busy = compared(first, SimulatedDisk.onBusyHost(slower));
 
-    assertThat(busy.notWorse()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(busy.summary()).endsWith("processors were busy, so the disk need not be the cause");
-    assertThat(busy.notes())
-        .singleElement()
-        .asString()
-        .startsWith("processors were busy during 1:");
+    assertThat(busy.notWorse()).isEqualTo(Status.UNKNOWN);
+    assertThat(busy.summary()).endsWith("CPUs were busy, so the disk may not be the cause");
+    assertThat(busy.notes()).singleElement().asString().startsWith("the CPUs were busy during 1,");
   }
 
   @Test
@@ -139,9 +136,7 @@ class DiskComparisonTest {
     DiskReport slower = SimulatedDisk.limited(DISK.times(2).run(40, 2));
 
     assertThat(compared(DISK.run(40, 1), slower).notes())
-        .containsExactly(
-            "1 was measured with a limit on its own writes: this limit, not the disk, may make it"
-                + " slower");
+        .containsExactly("1 was measured with an I/O limit, which may have slowed it down");
   }
 
   @Test
@@ -150,9 +145,9 @@ class DiskComparisonTest {
         compared(DISK.run(60, 1), SimulatedDisk.onPausedHost(DISK.times(1.01).run(60, 2)));
 
     assertThat(paused.pairs().getFirst().outcome()).isEqualTo(ComparisonOutcome.WORSE);
-    assertThat(paused.notWorse()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(paused.summary()).endsWith("so the disk need not be the cause");
-    assertThat(paused.notes()).singleElement().asString().contains("busy during 1:");
+    assertThat(paused.notWorse()).isEqualTo(Status.UNKNOWN);
+    assertThat(paused.summary()).endsWith("so the disk may not be the cause");
+    assertThat(paused.notes()).singleElement().asString().contains("busy during 1,");
   }
 
   @Test
@@ -164,14 +159,14 @@ class DiskComparisonTest {
     assertThat(moment.summary())
         .startsWith("1 is better than 0: ")
         .contains(" p50 ")
-        .endsWith("too short to rule out an fdatasync p99 that is twice as long");
-    assertThat(moment.notWorse()).isEqualTo(Status.INCONCLUSIVE);
+        .endsWith("too short to compare the fsync p99");
+    assertThat(moment.notWorse()).isEqualTo(Status.UNKNOWN);
     assertThat(compared(quicker.run(4, 2), DISK.run(4, 1)).summary())
-        .endsWith("too short to rule out an fdatasync p99 that is twice as long");
+        .endsWith("too short to compare the fsync p99");
 
     Comparison minute = compared(DISK.run(60, 1), quicker.run(60, 2));
 
-    assertThat(minute.notWorse()).isEqualTo(Status.PASS);
+    assertThat(minute.notWorse()).isEqualTo(Status.OK);
     assertThat(minute.summary()).doesNotContain("too short");
   }
 
@@ -185,7 +180,7 @@ class DiskComparisonTest {
     assertThat(compared(free, alike).pairs().getFirst().outcome())
         .isEqualTo(ComparisonOutcome.NO_DIFFERENCE);
     assertThat(compared(free, capped).summary())
-        .startsWith("0 is better than 1: write in a burst 357µs against 3.37ms");
+        .startsWith("0 is better than 1: sequential write 357µs vs. 3.37ms");
   }
 
   @Test
@@ -212,7 +207,7 @@ class DiskComparisonTest {
 
     assertThatThrownBy(() -> DiskComparison.of("", List.of("x/a", "x/b"), List.of(run, run)))
         .isInstanceOf(IncomparableException.class)
-        .hasMessage("a and b are the same run; give the results of different runs");
+        .hasMessage("a and b are the same run. Pass the results of different runs");
   }
 
   private static Comparison compared(DiskReport... runs) {

@@ -132,7 +132,7 @@ record SimulatedDisk(double nanos, int neighbours, int seconds, double stallsPer
             Phase.BACKEND_COMMIT, LatencyProfile.of(commit.all, 0));
     return RecordBuilder.of(DiskReport.class)
         .with("start", start)
-        .with("verdict", new Verdict(Status.PASS, 1, "", List.of()))
+        .with("verdict", new Verdict(Status.OK, 1, "", List.of()))
         .with("workload", workload)
         .with("latency", latency)
         .with("stalls", stalls)

@@ -177,7 +177,7 @@ class StallForecasterTest {
     TimingAdvice advice = StallForecaster.of(history(60, 30_000), TIMING, 3).advice();
 
     assertThat(advice.timing()).isNull();
-    assertThat(advice.reason()).contains("another disk");
+    assertThat(advice.reason()).contains("no timing that etcd accepts");
   }
 
   @Property(tries = 300)

@@ -1,0 +1,217 @@
+package io.etcdprobe.export.text.disk;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.Bound;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.core.disk.Reason;
+import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.disk.WritePattern;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.export.text.CommandText;
+import io.etcdprobe.export.text.Quantity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says what a disk result means for a cluster, and what to do next. The texts are full sentences
+ * with commands in backticks, as {@link io.etcdprobe.export.text.Page#footer} expects.
+ */
+public final class DiskAdvice {
+
+  /** With a median at etcd's limit for the p99, a disk is always slow and no timeout helps. */
+  private static final long SLOW_MEDIAN_NANOS = 10_000_000;
+
+  private final DiskReport report;
+
+  /** The reason that decided the verdict. */
+  private final Reason main;
+
+  private DiskAdvice(DiskReport report) {
+    this.report = report;
+    this.main = report.verdict().reasons().getFirst();
+  }
+
+  /** Returns what clients of etcd would notice, or an empty string if no problem was found. */
+  public static String impact(DiskReport report) {
+    return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).impact();
+  }
+
+  private String impact() {
+    Reason.Decision decision = main.decision();
+    if (main.status() == Status.OK || main.status() == Status.UNKNOWN) {
+      return "";
+    }
+    if (decision == null) {
+      return main.bound() == Bound.IO_ERROR ? "etcd exits when a write fails." : "";
+    }
+    String latency = LatencyText.of(decision.measured());
+    Forecast forecast = report.forecast();
+    return switch (main.bound()) {
+      case STALL ->
+          ClientDeadlines.stallImpact(
+              (long) decision.measured(),
+              report.workload().timing(),
+              forecast == null ? 3 : forecast.members());
+      case WAL_FSYNC_P99 ->
+          "Every Kubernetes API write waits for fsync, and on this node 1 in 100 takes "
+              + latency
+              + " or more.";
+      case BACKEND_COMMIT_P99 ->
+          "etcd applies no writes during a commit, so API requests can pause for " + latency + ".";
+      case SEQUENTIAL_IOPS ->
+          "API writes queue up under load, such as during a rollout or a mass restart.";
+      case IO_ERROR, TARGET -> "";
+    };
+  }
+
+  /** Returns the next step. Causes outside the disk come before the advice to replace it. */
+  public static String next(DiskReport report) {
+    return report.verdict().reasons().isEmpty() ? "" : new DiskAdvice(report).next();
+  }
+
+  private String next() {
+    if (main.status() == Status.OK) {
+      return confirm();
+    }
+    return switch (main.bound()) {
+      case IO_ERROR ->
+          "Replace the disk. The kernel log shows its errors: `sudo dmesg -l err,warn`";
+      case TARGET -> fixTarget();
+      case STALL, WAL_FSYNC_P99, BACKEND_COMMIT_P99, SEQUENTIAL_IOPS ->
+          otherCause().map(this::thenAgain).orElseGet(this::aboutTheDisk);
+    };
+  }
+
+  private String confirm() {
+    return report.workload().pattern() == WritePattern.FIO
+            || report.workload().measuredNanos() >= ForecastText.MIN_NANOS
+        ? ""
+        : "A short run misses rare stalls. To look for them, measure for longer: "
+            + again("--full", "--duration=10m");
+  }
+
+  private String fixTarget() {
+    return thenAgain(
+        report.warnings().stream()
+            .filter(warning -> warning.problem().equals(main.text()))
+            .map(TargetWarning::advice)
+            .filter(advice -> !advice.isEmpty())
+            .findFirst()
+            .orElse("Use another volume."));
+  }
+
+  /** Returns the advice for a cause that a better disk would not fix. */
+  private Optional<String> otherCause() {
+    boolean stalled = main.bound() == Bound.STALL && main.status() != Status.UNKNOWN;
+    if (!stalled && !main.slow()) {
+      return Optional.empty();
+    }
+    if (stalled && longestStall().filter(stall -> stall.origin() == StallOrigin.HOST).isPresent()) {
+      return Optional.of("Check the host for CPU steal, overload and swapping: `vmstat 1 10`");
+    }
+    return advice(TargetWarning.CPU_LIMIT)
+        .filter(limit -> main.status() == Status.UNKNOWN)
+        .or(() -> advice(TargetWarning.CPU_CONTENTION).filter(busy -> !stalled))
+        .or(this::neighbor)
+        .or(() -> advice(TargetWarning.IO_LIMIT))
+        .or(() -> advice(TargetWarning.RAID));
+  }
+
+  private Optional<String> advice(String code) {
+    return report.warnings().stream()
+        .filter(warning -> warning.code().equals(code))
+        .map(TargetWarning::advice)
+        .findFirst();
+  }
+
+  private Optional<Stall> longestStall() {
+    return report.stalls().stream()
+        .filter(stall -> stall.origin() != StallOrigin.PROBE)
+        .max(Comparator.comparingLong(Stall::nanos));
+  }
+
+  private Optional<String> neighbor() {
+    List<HostNoise.OtherWriter> writers = report.neighbours();
+    if (writers.isEmpty()) {
+      return Optional.empty();
+    }
+    HostNoise.OtherWriter writer = writers.getFirst();
+    return Optional.of(
+        "Stop %s (pid %s) or move it to another disk. It wrote %s here during the run."
+            .formatted(
+                writer.command().replace('`', '?'), writer.pid(), Quantity.bytes(writer.bytes())));
+  }
+
+  private String aboutTheDisk() {
+    if (main.status() == Status.UNKNOWN) {
+      return measureLonger();
+    }
+    if (main.status() == Status.WARNING) {
+      return thenAgain("Give etcd a faster disk that nothing else writes to.");
+    }
+    return thenAgain("Replace this disk with a local SSD or a volume with more IOPS.") + timing();
+  }
+
+  /** Offers longer timeouts as a stopgap, but only for a disk that is fast between its stalls. */
+  private String timing() {
+    Forecast forecast = report.forecast();
+    ElectionTiming advised = forecast == null ? null : forecast.advice().timing();
+    if (advised == null
+        || advised.equals(report.workload().timing())
+        || main.bound() != Bound.STALL
+        || report.latency(Phase.WAL_FSYNC).quantileNanos(0.5) >= SLOW_MEDIAN_NANOS) {
+      return "";
+    }
+    return " Until then, these etcd flags on all members avoid elections: `"
+        + CommandText.etcdFlags(advised)
+        + "`";
+  }
+
+  private String measureLonger() {
+    Reason.Decision decision = main.decision();
+    if (decision != null && !decision.decidable()) {
+      return thenAgain("A longer run won't settle this, so give etcd a faster disk.");
+    }
+    if (decision == null || decision.runLongerNanos() == null) {
+      return "Measure again, and let the run finish: " + again();
+    }
+    if (main.bound() == Bound.SEQUENTIAL_IOPS) {
+      return "Measure the write rate for longer: "
+          + again("--rate=max", "--duration=" + roundedUp(decision.runLongerNanos()));
+    }
+    long nanos = decision.runLongerNanos();
+    for (Reason other : report.verdict().reasons()) {
+      Long needed = other.decision() == null ? null : other.decision().runLongerNanos();
+      nanos =
+          needed == null || other.bound() == Bound.SEQUENTIAL_IOPS
+              ? nanos
+              : Math.max(nanos, needed);
+    }
+    return "Measure for longer: " + again("--duration=" + roundedUp(nanos));
+  }
+
+  private static String roundedUp(long nanos) {
+    long seconds = Math.ceilDiv(nanos, 1_000_000_000L);
+    if (seconds <= 120) {
+      return Math.ceilDiv(seconds, 10) * 10 + "s";
+    }
+    long minutes = Math.ceilDiv(seconds, 60);
+    return minutes <= 120 ? minutes + "m" : Math.ceilDiv(minutes, 60) + "h";
+  }
+
+  private String thenAgain(String advice) {
+    return advice + " Then measure again: " + again();
+  }
+
+  private String again(String... options) {
+    return DiskCommandText.again(report, options).inBackticks();
+  }
+}

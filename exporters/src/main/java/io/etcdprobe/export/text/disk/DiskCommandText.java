@@ -1,0 +1,157 @@
+package io.etcdprobe.export.text.disk;
+
+import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.disk.Bound;
+import io.etcdprobe.core.disk.DiskBounds;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.Reason;
+import io.etcdprobe.core.disk.WorkloadFacts;
+import io.etcdprobe.core.disk.WritePattern;
+import io.etcdprobe.core.disk.forecast.Forecast;
+import io.etcdprobe.export.text.CommandText;
+import io.etcdprobe.export.text.Quantity;
+import java.util.List;
+
+/** Builds the {@code disk} command lines that repeat a measurement. */
+public final class DiskCommandText {
+
+  private static final long SECOND = 1_000_000_000;
+
+  /** The last write may complete shortly before the planned time is over. */
+  private static final double NEARLY = 0.95;
+
+  private static final double DEFAULT_RATE = 150;
+  private static final int DEFAULT_SIZE = 2300;
+
+  private final DiskReport report;
+  private final WorkloadFacts load;
+  private final CommandText line = new CommandText("disk");
+
+  private DiskCommandText(DiskReport report) {
+    this.report = report;
+    this.load = report.workload();
+  }
+
+  /** Returns the command that repeats the run exactly, including its load and duration. */
+  public static String exact(DiskReport report) {
+    return new DiskCommandText(report).exact();
+  }
+
+  private String exact() {
+    line.add("pattern", load.pattern().key());
+    line.add("rate", rate());
+    line.add("size", Integer.toString(load.sizeBytes()));
+    if (load.plannedNanos() != null) {
+      line.add("duration", CommandText.duration(load.plannedNanos()));
+      if (lastedToTheEnd()) {
+        line.add("--full");
+      }
+    } else {
+      line.add("count", Long.toString(Math.max(1, load.counts().proposals())));
+    }
+    burst();
+    warmup();
+    return finish().toString();
+  }
+
+  /**
+   * Returns a short command with the same load and limits, which leaves out default values.
+   *
+   * @param options additional options, such as {@code --duration=3m}
+   */
+  static CommandText again(DiskReport report, String... options) {
+    return new DiskCommandText(report).again(List.of(options));
+  }
+
+  private CommandText again(List<String> options) {
+    boolean etcd = load.pattern() == WritePattern.ETCD;
+    if (!etcd) {
+      line.add("pattern", load.pattern().key());
+    }
+    String usualRate = etcd ? Quantity.rate(DEFAULT_RATE) : "max";
+    if (!rate().equals(usualRate) && !options.contains("--rate=max")) {
+      line.add("rate", rate());
+    }
+    if (load.sizeBytes() != DEFAULT_SIZE) {
+      line.add("size", Integer.toString(load.sizeBytes()));
+    }
+    burst();
+    options.forEach(line::add);
+    return finish();
+  }
+
+  private String rate() {
+    return load.ratePerSecond() == null ? "max" : Quantity.rate(load.ratePerSecond());
+  }
+
+  private void burst() {
+    if (report.verdict().reasons().stream()
+        .noneMatch(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS)) {
+      line.add("--no-burst");
+    }
+  }
+
+  private CommandText finish() {
+    line.timing(load.timing());
+    Forecast forecast = report.forecast();
+    if (forecast != null && forecast.members() != 3) {
+      line.add("members", Integer.toString(forecast.members()));
+    }
+    limits();
+    line.add(report.target().path());
+    return line;
+  }
+
+  /**
+   * Returns whether the run used all its time, in which case only {@code --full} is sure to measure
+   * as long. The fio pattern always runs to its end.
+   */
+  private boolean lastedToTheEnd() {
+    return load.pattern() != WritePattern.FIO
+        && !load.decided()
+        && !load.interrupted()
+        && load.plannedNanos() != null
+        && load.measuredNanos() >= NEARLY * load.plannedNanos();
+  }
+
+  /** Adds the rounded warm-up time. A warm-up ends with a write, so it is never exact. */
+  private void warmup() {
+    long nanos = load.warmupNanos();
+    long unit = nanos < SECOND ? SECOND / 100 : nanos < 10 * SECOND ? SECOND / 10 : SECOND;
+    long given = (nanos + unit / 2) / unit * unit;
+    long usual = load.pattern() == WritePattern.FIO ? 0 : 2 * SECOND;
+    // A disk that is clearly too slow ends its warm-up after one second.
+    boolean cutShort = load.decided() && given >= SECOND && given < usual;
+    if (given != usual && !cutShort) {
+      line.add("warmup", CommandText.duration(given));
+    }
+  }
+
+  private void limits() {
+    DiskBounds usual = DiskBounds.defaults(load.timing());
+    for (Reason reason : report.verdict().reasons()) {
+      if (reason.decision() == null) {
+        continue;
+      }
+      Limits limits = reason.decision().limits();
+      switch (reason.bound()) {
+        case WAL_FSYNC_P99 -> limits("max-fsync-p99", limits, usual.walFsyncP99(), reason.bound());
+        case BACKEND_COMMIT_P99 ->
+            limits("max-commit-p99", limits, usual.backendCommitP99(), reason.bound());
+        case SEQUENTIAL_IOPS -> limits("min-iops", limits, usual.sequentialIops(), reason.bound());
+        case STALL -> limits("max-stall", limits, usual.stall(), reason.bound());
+        case IO_ERROR, TARGET -> {}
+      }
+    }
+  }
+
+  private void limits(String option, Limits limits, Limits usual, Bound bound) {
+    if (!limits.equals(usual)) {
+      line.add(option, limit(limits.soft(), bound) + "," + limit(limits.hard(), bound));
+    }
+  }
+
+  private static String limit(double value, Bound bound) {
+    return bound.unit().equals("ns") ? CommandText.duration((long) value) : Quantity.rate(value);
+  }
+}

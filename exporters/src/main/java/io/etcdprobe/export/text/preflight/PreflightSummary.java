@@ -1,0 +1,119 @@
+package io.etcdprobe.export.text.preflight;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.preflight.PathCheck;
+import io.etcdprobe.core.preflight.PathResult;
+import io.etcdprobe.core.preflight.PreflightReport;
+import io.etcdprobe.export.text.CommandText;
+import java.util.Optional;
+
+/** Summarizes a preflight result: its main problem, the impact, and the next step. */
+public final class PreflightSummary {
+
+  /** A check that decided the verdict, and the link that it belongs to. */
+  public record Problem(PathResult link, PathCheck check) {}
+
+  private PreflightSummary() {}
+
+  /** Returns the first check with the status of the whole result, unless that status is OK. */
+  public static Optional<Problem> mainProblem(PreflightReport report) {
+    return report.deciding().stream()
+        .flatMap(link -> link.open().stream().map(check -> new Problem(link, check)))
+        .filter(problem -> !problem.check().waived() && problem.check().status() == report.status())
+        .findFirst();
+  }
+
+  /** Returns the reason for the verdict, as a phrase without a final period. */
+  public static String reason(PreflightReport report) {
+    int links = report.deciding().size();
+    if (report.status() == Status.OK) {
+      return "all " + links + " links are good enough for etcd";
+    }
+    Optional<Problem> main = mainProblem(report);
+    if (main.isEmpty() || (report.status() == Status.UNKNOWN && !report.complete())) {
+      return "stopped before all links were measured";
+    }
+    PathCheck.Name name = main.get().check().name();
+    PathResult.Ends ends = main.get().link().ends();
+    long affected =
+        report.deciding().stream()
+            .filter(link ->
+                link.checks().stream()
+                    .anyMatch(check -> check.name() == name && check.counted() == report.status()))
+            .count();
+    String unknown =
+        name == PathCheck.Name.PROBE
+            ? "could not measure the link"
+            : "could not rule out " + problem(name);
+    return "%s between %s and %s (%s of %s links)"
+        .formatted(
+            report.status() == Status.UNKNOWN ? unknown : problem(name),
+            ends.from(),
+            ends.to(),
+            affected,
+            links);
+  }
+
+  private static String problem(PathCheck.Name name) {
+    return switch (name) {
+      case NAMES -> "slow or failing DNS";
+      case PORTS -> "a closed port";
+      case MTU -> "an MTU mismatch";
+      case LOSS -> "packet loss";
+      case BURST -> "network outages";
+      case RTT -> "high latency";
+      case STREAM -> "TCP stalls";
+      case BANDWIDTH -> "low bandwidth";
+      case CLOCK -> "clock skew";
+      case INTEGRITY -> "data corruption";
+      case HOST -> "an overloaded host on the link";
+      case PROBE -> "a failed measurement";
+    };
+  }
+
+  /** Returns what the main problem does to etcd, or an empty string if none is known. */
+  public static String impact(PreflightReport report) {
+    return mainProblem(report)
+        .filter(problem -> report.status() != Status.UNKNOWN)
+        .map(problem -> impact(problem.check().name()))
+        .orElse("");
+  }
+
+  private static String impact(PathCheck.Name name) {
+    return switch (name) {
+      case NAMES -> "Members connect to each other slowly, or not at all.";
+      case PORTS -> "Members or clients can't connect to this port.";
+      case MTU -> "Large writes and snapshots can hang while heartbeats still get through.";
+      case LOSS, BURST, STREAM -> "Writes pause, and late heartbeats can trigger elections.";
+      case RTT -> "Every write waits for a round trip, and heartbeats can be late.";
+      case BANDWIDTH -> "A member that joins or falls behind takes long to catch up.";
+      case CLOCK -> "etcd logs clock drift warnings, and new certificates can be rejected.";
+      case INTEGRITY -> "Connections between members break, or carry corrupted data.";
+      case HOST -> "etcd on this host would be delayed in the same way.";
+      case PROBE -> "";
+    };
+  }
+
+  /** Returns the next step in sentences with commands in backticks, or an empty string. */
+  public static String next(PreflightReport report) {
+    Optional<PathCheck> main = mainProblem(report).map(Problem::check);
+    String advice =
+        main.map(PathCheck::advice)
+            .orElse(report.complete() ? "" : "Run again, and let it finish.");
+    // Longer timeouts fix only latency. For any other problem they would hide the cause.
+    boolean latency = main.map(check -> check.name() == PathCheck.Name.RTT).orElse(true);
+    return latency && report.advice().changes() ? (advice + " " + timing(report)).strip() : advice;
+  }
+
+  private static String timing(PreflightReport report) {
+    ElectionTiming advised = report.advice().timing();
+    return advised == null
+        ? "Changing etcd's timing won't help: " + report.advice().reason() + "."
+        : "Because "
+            + report.advice().reason()
+            + ", set these etcd flags on all members: `"
+            + CommandText.etcdFlags(advised)
+            + "`";
+  }
+}
