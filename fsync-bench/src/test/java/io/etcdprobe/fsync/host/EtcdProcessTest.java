@@ -122,8 +122,8 @@ class EtcdProcessTest {
     Path etcd = process(50, "etcd\0");
     Path root = Files.createDirectories(etcd.resolve("root/etc"));
     Files.writeString(root.resolve("etcd.yaml"), "in the container");
-    Files.createSymbolicLink(etcd.resolve("cwd"), Path.of("/work"));
-    Path folder = Files.createDirectories(etcd.resolve("root/work/conf"));
+    Files.createSymbolicLink(etcd.resolve("cwd"), Path.of("/no-such-home"));
+    Path folder = Files.createDirectories(etcd.resolve("root/no-such-home/conf"));
     Files.writeString(folder.resolve("etcd.yaml"), "beside it");
     Files.write(root.resolve("large"), new byte[(256 << 10) + 1]);
 

@@ -154,13 +154,24 @@ public final class CanStopCommand extends ProbeCommand {
       refuseBeside("--sidecar", OF_SIDECARS);
       return print(gate(new Reports.OfSidecar(sidecar, access)).await(wait));
     }
+    purpose();
+    holding.check();
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
-    purpose();
-    holding.check();
     try (MemberSources sources = access.sources(settings);
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
+      URI first = endpoints.getFirst();
+      // Another machine's address may be a load balancer's, which leads to any member.
+      if (member == null && !holding.release() && !settings.isLocal(first)) {
+        throw new UsageException(
+            "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
+      }
+      // With --wait, the members may still be restarting, and the progress lines show the error.
+      if (wait.isZero()) {
+        AccessOptions.checkConnection(settings, sources);
+      }
+      AccessOptions.announce(settings);
       return holding.release()
           ? holds.release(member, System.out)
           : print(live(sources, endpoints, holds));
@@ -203,11 +214,6 @@ public final class CanStopCommand extends ProbeCommand {
   private StopAnswer live(MemberSources sources, List<URI> endpoints, Holds holds)
       throws UsageException, ProbeException, InterruptedException {
     URI first = endpoints.getFirst();
-    // Another machine's address may be a load balancer's, which leads to any member.
-    if (member == null && !LocalEndpoint.here(ClientUrl.of(first))) {
-      throw new UsageException(
-          "no endpoint is on this node, so name the member: etcd-probe can-stop MEMBER");
-    }
     WatchOptions options =
         new WatchOptions(
             endpoints,

@@ -14,6 +14,7 @@ import io.etcdprobe.cli.common.SizeText;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.settings.DefaultDirectory;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionLaw;
@@ -80,10 +81,9 @@ public final class DiskCommand extends ProbeCommand {
 
   @Parameters(
       paramLabel = "DIR",
-      defaultValue = ".",
       arity = "0..1",
-      description = "directory on the disk (default: the current one)")
-  private Path directory;
+      description = "directory on the disk (default: etcd's data directory)")
+  private @Nullable Path directory;
 
   @Option(
       names = "--pattern",
@@ -238,7 +238,7 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   private DiskOptions options() throws Exception {
-    if (directory.toString().isEmpty()) {
+    if (directory != null && directory.toString().isEmpty()) {
       throw new UsageException("DIR is empty. Pass a directory, or . for the current one.");
     }
     like.check(rate != null, pattern);
@@ -267,9 +267,20 @@ public final class DiskCommand extends ProbeCommand {
     }
     CopiedLoad copied = like.read();
     ElectionTiming ofMember = copied == null ? null : copied.timing();
+    Path target = directory;
+    boolean live = false;
+    if (target == null) {
+      DefaultDirectory found = DefaultDirectory.find();
+      if (!new OutputAudience(format).monitors()) {
+        System.err.println(found.reason());
+      }
+      target = found.path();
+      live = found.live();
+      ofMember = ofMember == null ? found.timing() : ofMember;
+    }
     ElectionTiming used = timing.or(ofMember == null ? ElectionTiming.DEFAULT : ofMember);
     return new DiskOptions(
-        directory,
+        target,
         pattern,
         copied != null ? copied.ratePerSecond() : ratePerSecond(),
         copied != null && size == null ? copied.sizeBytes(SIZE, DiskOptions.MAX_SIZE) : bytes,
@@ -286,7 +297,7 @@ public final class DiskCommand extends ProbeCommand {
                 : MEMBERS,
         limits.bounds(used),
         copied,
-        !noBurst && ratePerSecond() != RateText.MAX);
+        !noBurst && !live && ratePerSecond() != RateText.MAX);
   }
 
   /** fio's file is written only once, so a warm-up would leave little of it to measure. */

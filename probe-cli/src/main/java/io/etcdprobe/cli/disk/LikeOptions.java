@@ -115,6 +115,7 @@ final class LikeOptions {
     if (uris.size() > 1) {
       throw new UsageException("--like takes one endpoint. Remove the others.");
     }
+    AccessOptions.announce(settings);
     try (MemberSources sources = access.sources(settings);
         MemberSource member = sources.source(uris.getFirst())) {
       ReadResult<CopiedLoad> read =

@@ -1,6 +1,8 @@
 package io.etcdprobe.cli.preflight;
 
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.settings.LocalEtcd;
+import org.jspecify.annotations.Nullable;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.ProbeCommand;
@@ -77,10 +79,9 @@ final class PreflightListen extends ProbeCommand {
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
-      defaultValue = "/var/lib/etcd",
       description =
-          "etcd's future data directory, to check its file system (default: ${DEFAULT-VALUE})")
-  private Path dataDirectory;
+          "etcd's future data directory, to check its file system (default: detected)")
+  private @Nullable Path dataDirectory;
 
   private final PrintStream err = System.err;
 
@@ -115,7 +116,8 @@ final class PreflightListen extends ProbeCommand {
 
   /** Names what is wrong with the file system that etcd's data will be on. */
   private void printFileSystem() {
-    Path directory = dataDirectory.toAbsolutePath();
+    Path future = dataDirectory == null ? LocalEtcd.futureDataDirectory() : dataDirectory;
+    Path directory = future.toAbsolutePath();
     while (!Files.isDirectory(directory) && directory.getParent() != null) {
       directory = directory.getParent();
     }
@@ -125,16 +127,16 @@ final class PreflightListen extends ProbeCommand {
       if (target.fileSystem().equals("overlay")) {
         log(
             "disk of "
-                + dataDirectory
+                + future
                 + ": not checked, as it is an overlay, like a container's own layer; mount the"
                 + " host's directory to have it checked");
         return;
       }
       for (TargetWarning warning : inspector.warnings(target)) {
-        log("disk of " + dataDirectory + ": " + warning.text());
+        log("disk of " + future + ": " + warning.text());
       }
     } catch (IOException unknown) {
-      log("disk of " + dataDirectory + ": cannot be examined: " + unknown.getMessage());
+      log("disk of " + future + ": cannot be examined: " + unknown.getMessage());
     }
   }
 

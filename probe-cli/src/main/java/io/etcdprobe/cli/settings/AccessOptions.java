@@ -201,9 +201,8 @@ public final class AccessOptions {
 
   /** Prints one line on standard error if the endpoint or certificates are the local member's. */
   public static void announce(Settings settings) {
-    LocalEtcd local = settings.local();
-    if (local != null && settings.usesFoundValues()) {
-      System.err.println(local.summary());
+    if (!settings.discovery().isEmpty()) {
+      System.err.println(settings.discovery());
     }
   }
 

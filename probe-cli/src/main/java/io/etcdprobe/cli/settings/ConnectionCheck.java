@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,10 @@ final class ConnectionCheck {
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private static final int PEER_PORT = 2380;
+
+  /** How a gRPC request fails at a port that serves only HTTP. */
+  private static final Set<ReadError.Kind> HTTP_ONLY =
+      Set.of(ReadError.Kind.OTHER, ReadError.Kind.NOT_ETCD);
 
   /** What an endpoint responded; {@code members} is empty if it did not list them. */
   private record Reply(URI endpoint, ReadResult<StatusReading> status, List<MemberInfo> members) {
@@ -173,9 +178,14 @@ final class ConnectionCheck {
   private static Reply ask(URI endpoint, MemberSource source) {
     try (source) {
       ReadResult<StatusReading> status = source.status();
+      ReadError error = status.error();
+      if (error != null && HTTP_ONLY.contains(error.kind()) && source.metrics().ok()) {
+        // The source now knows that the port serves only HTTP, and says so.
+        status = source.status();
+      }
       List<MemberInfo> members = status.ok() ? source.members().answer() : null;
       return new Reply(endpoint, status, members == null ? List.of() : members);
-    } catch (RuntimeException failed) {
+    } catch (InterruptedException | RuntimeException failed) {
       ReadError error = new ReadError(ReadError.Kind.OTHER, failed.toString());
       return new Reply(endpoint, ReadResult.failed(0, 0, error), List.of());
     }
@@ -189,8 +199,11 @@ final class ConnectionCheck {
       if (refused != null) {
         return refused;
       }
-    } else if (EtcdFinder.SYSTEM.isPeerPort(url)) {
-      return url.authority() + " is etcd's peer port. Use its client port, usually 2379.";
+    }
+    String use = EtcdFinder.SYSTEM.otherPort(url);
+    if (use != null) {
+      return "%s is etcd's %s port. Use its client port, usually 2379."
+          .formatted(url.authority(), use);
     }
     EtcdFinder.Found found = EtcdFinder.SYSTEM.at(url);
     if (found != null && found.obstacle() != null && !settings.given(ClusterOptions.CERT)) {

@@ -154,14 +154,19 @@ final class EtcdFinder {
     return found.size() == 1 ? found.getFirst() : null;
   }
 
-  /** Returns whether an endpoint is the peer URL of a member on this machine. */
-  boolean isPeerPort(ClientUrl endpoint) {
-    return LocalEndpoint.here(endpoint)
-        && members().stream()
-            .filter(EtcdProcess::inOurNetwork)
-            .flatMap(each -> Stream.ofNullable(LocalMembers.settings(each)))
-            .flatMap(settings -> settings.urls("listen-peer-urls").stream())
-            .anyMatch(url -> url.port() == endpoint.port());
+
+  /** Returns "peer" or "metrics" if a member on this machine listens at a URL for that, or null. */
+  @Nullable String otherPort(ClientUrl endpoint) {
+    for (EtcdProcess process : members()) {
+      StartSettings settings = process.inOurNetwork() ? LocalMembers.settings(process) : null;
+      for (String use : List.of("peer", "metrics")) {
+        if (settings != null
+            && settings.urls("listen-" + use + "-urls").stream().anyMatch(url -> same(url, endpoint))) {
+          return use;
+        }
+      }
+    }
+    return null;
   }
 
   /** See {@link LocalEtcd#futureDataDirectory()}. */

@@ -55,19 +55,26 @@ public final class LocalMembers {
     if (member != null && member.process().inOurNetwork()) {
       known.put(endpoint, member);
     }
-    return member == null ? null : member.settings();
+    if (member == null) {
+      return null;
+    }
+    // A process can claim any URL for its metrics, and we would send our certificate there.
+    URI http = member.settings().http();
+    return http == null || LocalEndpoint.here(ClientUrl.of(http)) ? member.settings() : null;
   }
 
   /**
    * Returns the process that provably serves an endpoint, or null. The endpoint must be an address
    * of this machine, and exactly one member in our network namespace must listen at that address
-   * and port. The port alone is no proof, because a tunnel may use it at another address. Resolves
+   * and port. The port alone is no proof, because a tunnel may use it at another address. A
+   * member in a container also serves the addresses of that container. Resolves
    * a host name, so it may block.
    */
   static @Nullable EtcdProcess serving(URI endpoint) {
     List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));
     if (addresses.isEmpty() || !addresses.stream().allMatch(LocalEndpoint::here)) {
-      return null;
+      Member contained = inContainer(ClientUrl.of(endpoint));
+      return contained == null ? null : contained.process();
     }
     List<EtcdProcess> serving =
         EtcdProcess.all().stream()
@@ -97,7 +104,7 @@ public final class LocalMembers {
 
   private static @Nullable Member member(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
-    return LocalEndpoint.here(url) ? member(url, EtcdProcess.all()) : null;
+    return LocalEndpoint.here(url) ? member(url, EtcdProcess.all()) : inContainer(url);
   }
 
   private static @Nullable Member member(ClientUrl endpoint, List<EtcdProcess> processes) {
@@ -181,7 +188,10 @@ public final class LocalMembers {
 
   /** Returns the member in a container on this machine that listens at a URL, or null. */
   private static @Nullable Member inContainer(ClientUrl url) {
-    for (EtcdProcess process : url.numeric() ? EtcdProcess.all() : List.<EtcdProcess>of()) {
+    if (!LocalEndpoint.onBridge(url)) {
+      return null;
+    }
+    for (EtcdProcess process : EtcdProcess.all()) {
       StartSettings settings = process.inOurNetwork() ? null : settings(process);
       if (settings != null && containerUrls(process, settings).contains(url)) {
         return new Member(process, settings);

@@ -8,6 +8,8 @@ import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +28,35 @@ public final class LocalSettings {
    * @throws ProbeException if no endpoints are given, and the user must choose a member or grant a
    *     permission. The settings are then unchanged
    */
-  public static void complete(Settings settings) throws ProbeException {
+  static void complete(Settings settings) throws ProbeException {
     complete(settings, EtcdFinder.SYSTEM);
+  }
+
+  /**
+   * Completes the settings of a sidecar, which must start even if etcd is not there yet. Without
+   * endpoints it also probes the local member's disk. {@link Settings#discovery()} has the result.
+   */
+  public static Settings forSidecar(Settings settings) {
+    if (settings.given(FleetOptions.FLEET)) {
+      return settings;
+    }
+    try {
+      complete(settings);
+    } catch (ProbeException obstacle) {
+      settings.notFound(String.valueOf(obstacle.getMessage()));
+      return settings;
+    }
+    if (settings.endpointsGiven()) {
+      return settings;
+    }
+    LocalEtcd local = settings.local();
+    Path directory = local == null ? null : local.usableWalDirectory();
+    if (local == null) {
+      settings.notFound("No etcd found on this machine yet; waiting for it");
+    } else if (directory != null && !directory.startsWith("/proc") && Files.isWritable(directory)) {
+      settings.fill(ProbeOptions.DIRECTORY, directory);
+    }
+    return settings;
   }
 
   static void complete(Settings settings, EtcdFinder finder) throws ProbeException {

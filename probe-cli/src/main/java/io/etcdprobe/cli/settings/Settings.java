@@ -4,6 +4,8 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.export.text.SpellingSuggestion;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.FileOpener;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +54,7 @@ public final class Settings {
   private FileOpener opener = FileOpener.PLAIN;
   private boolean foundTls;
   private boolean unverified;
+  private String obstacle = "";
 
   private Settings() {
     for (Setting<?> setting : SidecarOptions.SETTINGS) {
@@ -219,8 +222,27 @@ public final class Settings {
     return local;
   }
 
+  /** Returns whether an endpoint is on this machine, or is that of the member in its container. */
+  public boolean isLocal(URI endpoint) {
+    ClientUrl url = ClientUrl.of(endpoint);
+    return LocalEndpoint.here(url)
+        || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
+  }
+
+  /**
+   * Returns one line on the search for the local member: what was found, or what is in the way.
+   * Returns an empty string if no setting depends on it.
+   */
+  public String discovery() {
+    return local != null && usesFoundValues() ? local.summary() : obstacle;
+  }
+
+  void notFound(String reason) {
+    obstacle = reason;
+  }
+
   /** Returns whether a value was taken from the member on this machine. */
-  boolean usesFoundValues() {
+  private boolean usesFoundValues() {
     return values.values().stream().anyMatch(value -> value.origin().equals(SettingValue.FOUND));
   }
 
@@ -245,7 +267,8 @@ public final class Settings {
     }
   }
 
-  private void fill(Setting<?> setting, @Nullable Object value) {
+  /** Sets a value that was found, unless the user set one. */
+  void fill(Setting<?> setting, @Nullable Object value) {
     if (value != null && !given(setting)) {
       set(new SettingValue(setting, value.toString(), SettingValue.FOUND));
     }

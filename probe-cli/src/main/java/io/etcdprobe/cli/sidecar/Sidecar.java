@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.sidecar;
 
+import io.etcdprobe.cli.settings.LocalEtcd;
+import java.net.URI;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.StopSignals;
@@ -40,6 +43,9 @@ public final class Sidecar implements AutoCloseable {
   /** Time between two judgements while nothing is unusual. */
   private static final long QUIET_NANOS = 2 * SECOND_NANOS;
 
+  /** Time between two searches for a local member that does not respond. */
+  private static final long SEARCH_NANOS = 5 * SECOND_NANOS;
+
   /** Where the settings are read from, each time. */
   public interface Configuration {
     Settings read();
@@ -59,6 +65,8 @@ public final class Sidecar implements AutoCloseable {
   private final SidecarComponents components;
   private volatile @Nullable SidecarReport latest;
   private Settings settings;
+  private boolean localUp;
+  private long searchAt = System.nanoTime();
 
   private Sidecar(Configuration source, Settings settings, SidecarOptions options)
       throws UsageException {
@@ -100,6 +108,7 @@ public final class Sidecar implements AutoCloseable {
         this::requestStop, loop::requestReload, () -> components.host().machine().close());
     components.start();
     log.write("start", started());
+    logDiscovery();
     logListener();
     StartCache.complaint().ifPresent(warning -> log.write("cache", warning));
     warnOfExposure();
@@ -155,6 +164,37 @@ public final class Sidecar implements AutoCloseable {
         + (listener == null ? "" : "; " + listener.state());
   }
 
+  private void logDiscovery() {
+    if (!settings.discovery().isEmpty()) {
+      log.write("discovery", settings.discovery());
+    }
+  }
+
+  /** Looks for the local member while it does not respond, because it may start later or move. */
+  private void followLocalEtcd() {
+    SidecarReport report = latest;
+    if (settings.discovery().isEmpty() || report == null || System.nanoTime() - searchAt < 0) {
+      return;
+    }
+    searchAt = System.nanoTime() + SEARCH_NANOS;
+    boolean wasUp = localUp;
+    localUp = report.watch().members().stream().anyMatch(this::isLocalAndUp);
+    // Search once more after it came up, because only then are its directories known.
+    if (wasUp && localUp) {
+      return;
+    }
+    Settings read = source.read();
+    LocalEtcd local = read.local();
+    if (local != null && local.running() && !read.changes(settings).isEmpty()) {
+      reload();
+      logDiscovery();
+    }
+  }
+
+  private boolean isLocalAndUp(MemberReport member) {
+    return member.reachable() && settings.isLocal(URI.create(member.endpoint()));
+  }
+
   private void logListener() {
     SidecarListener listener = components.listener();
     if (listener != null) {
@@ -175,6 +215,8 @@ public final class Sidecar implements AutoCloseable {
   private void look(boolean reload) {
     if (reload) {
       reload();
+    } else {
+      followLocalEtcd();
     }
     components.watchWhenPossible();
     WatchedCluster cluster = components.cluster();

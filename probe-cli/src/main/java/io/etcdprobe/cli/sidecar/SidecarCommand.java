@@ -7,6 +7,7 @@ import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.LocalSettings;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
@@ -75,7 +76,7 @@ public final class SidecarCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     Map<Setting<?>, String> given = settings.given();
-    Sidecar.Configuration source = () -> Settings.of(config, System.getenv(), given);
+    Sidecar.Configuration source = () -> LocalSettings.forSidecar(Settings.of(config, System.getenv(), given));
     if (checkConfig) {
       return check(source);
     }

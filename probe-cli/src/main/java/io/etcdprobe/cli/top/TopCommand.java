@@ -112,6 +112,8 @@ public final class TopCommand extends ProbeCommand {
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     try (MemberSources sources = access.sources(settings)) {
       List<URI> endpoints = AccessOptions.uris(settings);
+      AccessOptions.checkConnection(settings, sources);
+      AccessOptions.announce(settings);
       StopSignals.handle(this::stop, () -> {});
       ReadResult<TopReport> first = read(sources, endpoints);
       TopReport report = first.answer();

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.watch;
 
+import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.Settings;
@@ -22,12 +23,12 @@ public final class LiveCluster implements AutoCloseable {
   private final @Nullable LocalMachine machine;
   private final Watch watch;
 
-  private LiveCluster(WatchOptions options, MemberSources sources) {
+  private LiveCluster(WatchOptions options, MemberSources sources, Settings settings) {
     this.options = options;
     this.sources = sources;
     options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
     URI first = options.endpoints().getFirst();
-    machine = LocalEndpoint.here(ClientUrl.of(first)) ? new LocalMachine(first) : null;
+    machine = settings.isLocal(first) ? new LocalMachine(first) : null;
     watch =
         machine == null
             ? Watch.start(options, sources::source, null)
@@ -41,7 +42,8 @@ public final class LiveCluster implements AutoCloseable {
    * @param interval between two requests to each source
    * @param waitsForKeys whether a finding may start some seconds later, to name the keys behind it
    * @throws UsageException if an option or endpoint is invalid
-   * @throws ProbeException if certificates or the password cannot be read
+   * @throws ProbeException if certificates or the password cannot be read, or the endpoints are
+   *     wrong ({@link AccessOptions#checkConnection})
    */
   public static LiveCluster start(
       ClusterArguments arguments,
@@ -49,12 +51,13 @@ public final class LiveCluster implements AutoCloseable {
       List<URI> endpoints,
       Duration interval,
       boolean waitsForKeys)
-      throws UsageException, ProbeException {
+      throws InterruptedException, UsageException, ProbeException {
     WatchOptions options = arguments.options(endpoints, interval);
     boolean namesKeys = arguments.namesKeys();
     MemberSources sources = arguments.access().sources(settings);
     try {
-      LiveCluster cluster = new LiveCluster(options, sources);
+      LiveCluster cluster = new LiveCluster(options, sources, settings);
+      cluster.checkConnection(settings);
       if (namesKeys) {
         cluster.watch.nameKeys(sources::watchKeys, waitsForKeys);
       }
@@ -62,6 +65,17 @@ public final class LiveCluster implements AutoCloseable {
     } catch (IllegalArgumentException refused) {
       sources.close();
       throw new UsageException(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  /** Runs while the watch already polls, so that a member that hangs costs no extra time. */
+  private void checkConnection(Settings settings)
+      throws InterruptedException, UsageException, ProbeException {
+    try {
+      AccessOptions.checkConnection(settings, sources);
+    } catch (InterruptedException | UsageException | ProbeException failed) {
+      close();
+      throw failed;
     }
   }
 

@@ -201,6 +201,7 @@ public final class WatchCommand extends ProbeCommand {
                 true);
         WatchOutput output =
             new WatchOutput(format.get(), WatchOutput.Mode.LIVE, noColor, why, kept)) {
+      AccessOptions.announce(settings);
       if (trace != null) {
         live.watch().traceTo(trace::add);
       }

@@ -129,11 +129,12 @@ class CanStopIT {
     Result tls = ProbeProcess.inside("can-stop", "m1", "--endpoints=" + https);
 
     assertThat(closed.status()).isEqualTo(3);
-    assertThat(closed.out())
-        .startsWith("unknown: m1: ")
-        .contains("127.0.0.1:1", "nothing listens there");
+    assertThat(closed.errLines())
+        .singleElement()
+        .asString()
+        .startsWith("etcd-probe: cannot connect to 127.0.0.1:1: connection refused.");
     assertThat(tls.status()).isEqualTo(3);
-    assertThat(tls.out()).contains("use http://");
+    assertThat(tls.err()).containsIgnoringCase("use http://");
   }
 
   @Concurrent

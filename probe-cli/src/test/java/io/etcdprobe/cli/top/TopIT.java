@@ -151,7 +151,7 @@ class TopIT {
       value = {
         "--duration=0s|--duration: 0 counts nothing; give for example 10s",
         "--duration=3|'3' has no unit",
-        "--endpoints=127.0.0.1:1|http://127.0.0.1:1 Watch: nothing listens there",
+        "--endpoints=127.0.0.1:1|cannot connect to 127.0.0.1:1: connection refused",
         "--endpoints=ftp://a:1|--endpoints: ",
         "--format=xml|--format: invalid value 'xml'"
       })

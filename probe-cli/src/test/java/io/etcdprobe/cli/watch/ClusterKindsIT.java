@@ -106,10 +106,11 @@ class ClusterKindsIT {
         assertThat(member.at("/troubles")).isEmpty();
       }
 
-      Result alone = watch(http, "--no-discover", "--duration=6s");
+      Result alone = ProbeProcess.inside(words(http, "--no-discover", "--duration=6s"));
       assertThat(alone.status()).as(alone.out()).isEqualTo(3);
-      assertThat(causes(report(alone))).isEmpty();
-      assertThat(report(alone).at("/members/0/troubles/put").asText())
+      assertThat(alone.errLines())
+          .singleElement()
+          .asString()
           .contains("serves HTTP but not gRPC", "--metrics-endpoints");
     }
   }

@@ -132,7 +132,7 @@ class WatchIT {
 
   @Concurrent
   @Test
-  void shouldGoOnWithTheOthersAndSayWhy() throws Exception {
+  void doesNotReportAMistypedEndpointAsAMemberThatIsDown() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       String nobody = "http://127.0.0.1:1";
       Result result =
@@ -143,11 +143,14 @@ class WatchIT {
               "--endpoints",
               cluster.url(0) + "," + nobody + ",http://no-such-host.invalid:2379");
 
-      assertThat(result.text())
-          .contains("m1 leads")
-          .contains("127.0.0.1:1")
-          .contains("no-such-host.invalid");
-      assertThat(result.err()).isEmpty();
+      assertThat(result.status()).isEqualTo(3);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.errLines())
+          .containsExactly(
+              "etcd-probe: 127.0.0.1:1 does not respond and is not a member of the cluster. Fix or"
+                  + " remove it. The members are at "
+                  + cluster.url(0)
+                  + ".");
     }
   }
 
@@ -159,9 +162,8 @@ class WatchIT {
     try (EtcdCluster _ = new EtcdCluster(data, 1, "--listen-metrics-urls=" + metrics)) {
       Result result = ProbeProcess.inside("check", "--duration=8s", "--endpoints", metrics);
 
-      assertThat(result.text()).contains("UNKNOWN", "serves HTTP but not gRPC");
       assertThat(result.status()).isEqualTo(3);
-      assertThat(result.err()).isEmpty();
+      assertThat(result.errLines()).singleElement().asString().contains("is etcd's metrics port");
     }
   }
 
@@ -213,7 +215,7 @@ class WatchIT {
   void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variable, String reason)
       throws Exception {
     Result result =
-        ProbeProcess.start(scratch, List.of("env", variable), "check", "--duration=1s").await();
+        ProbeProcess.start(scratch, List.of("env", "ETCDCTL_ENDPOINTS=127.0.0.1:1", variable), "check", "--duration=1s").await();
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.errLines()).hasSize(1);

@@ -19,7 +19,11 @@ class WatchUsageTest {
         ProbeProcess.inside("check", "--duration=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
 
     assertThat(result.status()).isEqualTo(3);
-    assertThat(result.text()).contains("UNKNOWN").contains("unreachable");
+    assertThat(result.out()).isEmpty();
+    assertThat(result.errLines())
+        .singleElement()
+        .asString()
+        .startsWith("etcd-probe: cannot connect to 127.0.0.1:1: connection refused.");
   }
 
   @ParameterizedTest

@@ -116,7 +116,7 @@ public record Access(
       throw new AccessException("the password needs a user");
     }
     if (password != null && passwordFile != null) {
-      throw new AccessException("give a password or a password file, not both");
+      throw new AccessException("set a password or a password file, not both");
     }
   }
 

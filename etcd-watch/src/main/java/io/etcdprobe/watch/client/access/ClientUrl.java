@@ -46,7 +46,7 @@ public record ClientUrl(boolean secure, String host, int port) {
       ClientUrl read = parse(url);
       return read.unspecified()
           ? read.host
-              + " means every address of the member's own host, so it cannot be reached from here"
+              + " is a wildcard address, so it cannot be reached from here"
           : null;
     } catch (IllegalArgumentException refused) {
       return refused.getMessage();
@@ -99,7 +99,7 @@ public record ClientUrl(boolean secure, String host, int port) {
         };
     String authority = parts.group(2);
     if (authority.contains("@")) {
-      throw new IllegalArgumentException("it holds a user");
+      throw new IllegalArgumentException("it contains a user name");
     }
     if (!parts.group(3).isEmpty() && !parts.group(3).equals("/")) {
       throw new IllegalArgumentException("it has more than a host and a port");
@@ -110,15 +110,15 @@ public record ClientUrl(boolean secure, String host, int port) {
   private static ClientUrl bracketed(boolean secure, String authority) {
     Matcher parts = BRACKETED.matcher(authority);
     if (!parts.matches()) {
-      throw new IllegalArgumentException("its brackets do not hold an IPv6 address");
+      throw new IllegalArgumentException("its brackets do not contain an IPv6 address");
     }
     String host = parts.group(1);
     if (host.contains("%")) {
       throw new IllegalArgumentException(
-          "an IPv6 address with a zone (after %) is not accepted: give one without");
+          "an IPv6 address with a zone (after %) is not supported. Remove the zone");
     }
     if (host.indexOf(':') < 0 || !literal(host)) {
-      throw new IllegalArgumentException("its brackets do not hold an IPv6 address");
+      throw new IllegalArgumentException("its brackets do not contain an IPv6 address");
     }
     return new ClientUrl(secure, host, port(secure, parts.group(2)));
   }
@@ -131,7 +131,7 @@ public record ClientUrl(boolean secure, String host, int port) {
     }
     String host = parts.group(1);
     if (host.isEmpty()) {
-      throw new IllegalArgumentException("it names no host");
+      throw new IllegalArgumentException("it has no host");
     }
     if (!NAME.matcher(host).matches() || host.length() > LONGEST_NAME) {
       throw new IllegalArgumentException("its host is neither a name nor an address");

@@ -121,7 +121,7 @@ public final class Credentials {
     List<String> notices = new ArrayList<>(faults);
     Instant end = identity.end();
     if (end != null && end.isBefore(dayTime.instant())) {
-      notices.add("the client certificate " + access.certificate() + " has expired at " + end);
+      notices.add("the client certificate " + access.certificate() + " expired at " + end);
     }
     return notices;
   }
@@ -253,7 +253,7 @@ public final class Credentials {
 
   private String kept(AccessException unusable) {
     return unusable.getMessage()
-        + (lacking == null ? " (what was read before is still used)" : "; waiting for it");
+        + (lacking == null ? " (still using the previous version)" : "; waiting for it");
   }
 
   private static String firstLine(SecretFile file) throws AccessException {

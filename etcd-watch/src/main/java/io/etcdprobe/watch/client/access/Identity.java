@@ -165,12 +165,12 @@ public final class Identity {
       chain[0].checkValidity();
     } catch (CertificateExpiredException expired) {
       throw pem.fault(
-          "has expired at " + chain[0].getNotAfter().toInstant() + ": renew it", expired);
+          "expired at " + chain[0].getNotAfter().toInstant() + ". Renew it", expired);
     } catch (CertificateNotYetValidException early) {
       throw pem.fault(
           "is not valid before "
               + chain[0].getNotBefore().toInstant()
-              + ": is this host's clock right?",
+              + ". Check this host's clock",
           early);
     }
     return chain;
@@ -204,7 +204,7 @@ public final class Identity {
       }
       return store;
     } catch (GeneralSecurityException | IOException impossible) {
-      throw new IllegalStateException("this Java cannot hold certificates", impossible);
+      throw new IllegalStateException("this Java cannot store certificates", impossible);
     }
   }
 
@@ -216,7 +216,7 @@ public final class Identity {
       }
     }
     if (certificates.isEmpty()) {
-      throw pem.fault("holds no certificate");
+      throw pem.fault("contains no certificate");
     }
     return certificates;
   }
@@ -227,7 +227,7 @@ public final class Identity {
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(der));
     } catch (CertificateException damaged) {
-      throw pem.fault("holds a damaged certificate", damaged);
+      throw pem.fault("contains an invalid certificate", damaged);
     }
   }
 }

@@ -41,13 +41,13 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     try (InputStream in = opener.open(path)) {
       byte[] bytes = in.readNBytes(MAX_BYTES);
       if (bytes.length == MAX_BYTES) {
-        throw fault(what, path, "is too long", null);
+        throw fault(what, path, "is too large", null);
       }
       return new String(bytes, StandardCharsets.ISO_8859_1);
     } catch (NoSuchFileException missing) {
       throw fault(what, path, "does not exist", missing);
     } catch (AccessDeniedException denied) {
-      throw fault(what, path, "may not be read by this user", denied);
+      throw fault(what, path, "is not readable by this user. Run with sudo", denied);
     } catch (IOException unreadable) {
       throw fault(what, path, "cannot be read (" + unreadable.getMessage() + ")", unreadable);
     }

@@ -25,24 +25,22 @@ public final class TlsFault {
    */
   public static String explain(String host, List<Throwable> causes) {
     if (any(causes, CertificateExpiredException.class)) {
-      return "the member's certificate has expired: renew it (or set this host's clock)";
+      return "the member's certificate has expired. Renew it, or fix this host's clock";
     }
     if (any(causes, CertificateNotYetValidException.class)) {
-      return "the member's certificate is not valid yet: set the clock of this host or of the"
-          + " one that issued it";
+      return "the member's certificate is not valid yet. Check the clocks of this host and of the issuer";
     }
     if (mentions(causes, "subject alternative") || mentions(causes, "no name matching")) {
-      return "the member's certificate is not for "
+      return "the member's certificate is not valid for "
           + host
-          + ": use a name that it holds, or issue one for this name";
+          + ". Connect to a name or address that it lists";
     }
     if (any(causes, CertPathBuilderException.class)
         || any(causes, CertPathValidatorException.class)) {
-      return "the member's certificate is not signed by a CA that the probe trusts: give it the"
-          + " CA's certificate";
+      return "the member's certificate is signed by an unknown CA. Pass the CA with --cacert";
     }
     if (mentions(causes, "unrecognized ssl message")) {
-      return "the member does not speak TLS here: use http:// instead of https://";
+      return "this port does not use TLS. Use http:// instead of https://";
     }
     return alert(causes);
   }
@@ -51,15 +49,13 @@ public final class TlsFault {
   private static String alert(List<Throwable> causes) {
     if (mentions(causes, "received fatal alert")) {
       if (mentions(causes, "protocol_version")) {
-        return "the member accepts no TLS version that the probe speaks";
+        return "the member and etcd-probe have no TLS version in common";
       }
       if (mentions(causes, "certificate") || mentions(causes, "unknown_ca")) {
-        return "the member does not accept the probe's client certificate, or requires one: give"
-            + " one signed by its --trusted-ca-file";
+        return "the member requires a client certificate from its trusted CA. Pass one with --cert and --key";
       }
       if (mentions(causes, "handshake_failure")) {
-        return "the member refuses the TLS handshake: it requires a client certificate, or ciphers"
-            + " that the probe does not support";
+        return "the member rejected the TLS handshake. It requires a client certificate (--cert and --key), or ciphers that etcd-probe lacks";
       }
     }
     if (mentions(causes, "broken pipe")
@@ -67,9 +63,9 @@ public final class TlsFault {
         || mentions(causes, "terminated the handshake")
         || mentions(causes, "received no bytes")) {
       // Its alert was lost: the member closed the connection while the probe was still writing.
-      return "the member broke off the TLS handshake ("
+      return "the member aborted the TLS handshake ("
           + reason(causes)
-          + "): it may require another client certificate";
+          + "). Check the client certificate (--cert and --key)";
     }
     return "the TLS handshake failed (" + reason(causes) + ")";
   }

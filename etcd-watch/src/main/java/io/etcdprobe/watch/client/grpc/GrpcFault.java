@@ -81,20 +81,19 @@ final class GrpcFault {
     if (EtcdError.requiresUser(status)) {
       return unauthenticated(
           user == null
-              ? "authentication is on: give a user and its password"
-              : "the member does not accept the probe's token");
+              ? "authentication is enabled. Pass --user and --password-file"
+              : "the member rejected our auth token");
     }
     if (EtcdError.refusedPassword(status)) {
       return unauthenticated("the user " + user + " does not exist, or the password is wrong");
     }
     if (EtcdError.authenticationOff(status)) {
-      return unauthenticated("a user was given, but authentication is off: give no user");
+      return unauthenticated("authentication is not enabled. Remove --user");
     }
     if (EtcdError.full(status)) {
       return new ReadError(
           Kind.NO_SPACE,
-          "the database has reached its quota and rejects writes: compact, defragment, then"
-              + " disarm the alarm");
+          "the database has reached its quota, so etcd rejects writes (NOSPACE)");
     }
     if (EtcdError.corrupt(status)) {
       return new ReadError(Kind.CORRUPT, "the CORRUPT alarm is raised, so etcd rejects writes");
@@ -110,9 +109,7 @@ final class GrpcFault {
       case PERMISSION_DENIED ->
           new ReadError(
               Kind.FORBIDDEN,
-              (user == null ? "the probe" : "the user " + user)
-                  + " lacks the permission: grant it to the user's role (some releases require root"
-                  + " for status, alarms and members)");
+              "permission denied" + (user == null ? "" : " for the user " + user) + ". Grant it to the user's role (some releases require root for status, alarms and members)");
       case UNAVAILABLE, DEADLINE_EXCEEDED -> unavailable(status);
       default -> new ReadError(Kind.OTHER, "the member reports: " + reason(status));
     };
@@ -134,34 +131,32 @@ final class GrpcFault {
     if (has(causes, UnknownHostException.class) || has(causes, UnresolvedAddressException.class)) {
       return new ReadError(
           Kind.UNRESOLVABLE,
-          "the host "
-              + endpoint.host()
-              + " has no address: check its spelling and the name service");
+          "cannot resolve " + endpoint.host() + ". Check the spelling and DNS");
     }
     if (mentions(causes, "Network is unreachable")) {
       return new ReadError(
-          Kind.NO_ROUTE, "this machine has no route to the host: check its network connection");
+          Kind.NO_ROUTE, "network is unreachable. Check this machine's network connection");
     }
     if (has(causes, ConnectTimeoutException.class)) {
       return new ReadError(Kind.REFUSED, late(false).text());
     }
     if (has(causes, NotSslRecordException.class)) {
       return new ReadError(
-          Kind.TLS, "the member does not speak TLS here: use http:// instead of https://");
+          Kind.TLS, "this port does not use TLS. Use http:// instead of https://");
     }
     if (has(causes, SSLException.class)) {
       return new ReadError(Kind.TLS, TlsFault.explain(name, causes));
     }
     if (has(causes, Http2Exception.class)) {
       return mentions(causes, TLS_ALERT)
-          ? new ReadError(Kind.TLS, "the member speaks TLS here: use https:// instead of http://")
-          : new ReadError(Kind.NOT_ETCD, "the server there does not speak gRPC: check the port");
+          ? new ReadError(Kind.TLS, "this port requires TLS. Use https://, with --cacert, --cert and --key")
+          : new ReadError(Kind.NOT_ETCD, "this port does not serve gRPC. Use etcd's client port, usually 2379");
     }
     if (has(causes, ConnectException.class) || has(causes, NoRouteToHostException.class)) {
       return refused(status, causes);
     }
     if (has(causes, InvalidProtocolBufferException.class)) {
-      return new ReadError(Kind.GARBAGE, "the answer is not what etcd sends");
+      return new ReadError(Kind.GARBAGE, "the response is not from etcd");
     }
     return byCode(status, causes, line);
   }
@@ -170,19 +165,15 @@ final class GrpcFault {
     return new ReadError(
         connected ? Kind.TIMEOUT : Kind.NO_CONNECTION,
         connected
-            ? "no answer within " + timeout + ": the member hangs, or is overloaded"
-            : "no connection within "
-                + timeout
-                + ": check that the host is up, that the member does not hang and that no firewall"
-                + " drops the packets");
+            ? "timed out after " + timeout
+            : "connection timed out after " + timeout + ". Check the address, the firewall, and that etcd is not stuck");
   }
 
   private static ReadError refused(Status status, List<Throwable> causes) {
     return mentions(causes, "refused")
         ? new ReadError(
             Kind.REFUSED,
-            "nothing listens there: check that etcd runs and has this address in"
-                + " --listen-client-urls")
+            "connection refused. Check the address and port, and that etcd is running")
         : new ReadError(Kind.REFUSED, "cannot reach the host (" + reason(status, causes) + ")");
   }
 
@@ -192,30 +183,28 @@ final class GrpcFault {
           unauthenticated("the server requires a login (" + reason(status, causes) + ")");
       case PERMISSION_DENIED ->
           new ReadError(
-              Kind.FORBIDDEN, "the server refuses the probe (" + reason(status, causes) + ")");
+              Kind.FORBIDDEN, "the server denied access (" + reason(status, causes) + ")");
       case UNIMPLEMENTED ->
           new ReadError(
-              Kind.NOT_ETCD, "the server there is not etcd (" + reason(status, causes) + ")");
+              Kind.NOT_ETCD, "this server is not etcd (" + reason(status, causes) + ")");
       case RESOURCE_EXHAUSTED ->
-          new ReadError(Kind.TOO_LARGE, "the answer is too long: " + reason(status, causes));
+          new ReadError(Kind.TOO_LARGE, "the response is too large: " + reason(status, causes));
       case UNAVAILABLE -> brokenOff(status, causes, line);
-      default -> new ReadError(Kind.OTHER, "the call failed (" + reason(status, causes) + ")");
+      default -> new ReadError(Kind.OTHER, "the request failed (" + reason(status, causes) + ")");
     };
   }
 
   private ReadError brokenOff(Status status, List<Throwable> causes, KeptChannel.Line line) {
     boolean closed = has(causes, SocketException.class) || mentions(status, " closed ");
     if (!closed || line.proven()) {
-      return new ReadError(Kind.OTHER, "the connection broke off (" + reason(status, causes) + ")");
+      return new ReadError(Kind.OTHER, "the connection was lost (" + reason(status, causes) + ")");
     }
     // A proxy without a member behind it does the same, so this is not necessarily a TLS error.
     return new ReadError(
         Kind.OTHER,
         endpoint.secure()
-            ? "the connection was closed in the TLS handshake: the member may require another"
-                + " client certificate; if it does not use TLS, use http://"
-            : "the connection was closed without an answer: if the member speaks TLS, use"
-                + " https://");
+            ? "connection closed during the TLS handshake. Check the client certificate (--cert, --key). If this port has no TLS, use http://"
+            : "connection closed without a response. If this port requires TLS, use https:// with --cacert, --cert and --key");
   }
 
   private static boolean has(List<Throwable> causes, Class<? extends Throwable> type) {

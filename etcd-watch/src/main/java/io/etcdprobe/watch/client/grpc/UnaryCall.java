@@ -102,7 +102,7 @@ final class UnaryCall<A> {
     public void onCompleted() {
       end(
           answer == null
-              ? Status.INTERNAL.withDescription("ended without an answer").asRuntimeException()
+              ? Status.INTERNAL.withDescription("closed without a response").asRuntimeException()
               : null);
     }
   }
@@ -110,7 +110,7 @@ final class UnaryCall<A> {
   A answer() {
     A given = answer;
     if (given == null) {
-      throw new IllegalStateException("not answered");
+      throw new IllegalStateException("no response");
     }
     return given;
   }

@@ -217,7 +217,7 @@ final class Connection implements AutoCloseable {
       int count = super.read(bytes, offset, length);
       if (count < 0) {
         throw new EOFException(
-            stage == Stage.ASKED ? "received no bytes" : "closed in the middle of the answer");
+            stage == Stage.ASKED ? "received no bytes" : "closed in the middle of the response");
       }
       if (stage == Stage.ASKED) {
         stage = Stage.ANSWERED;

@@ -50,8 +50,7 @@ public final class SidecarHttp {
   private static String explained(URI address, SourceException fault) {
     return fault.kind() == Kind.REFUSED
         ? address
-            + ": no sidecar listens there: see that etcd-probe sidecar runs, and what its setting"
-            + " listen is"
+            + ": no sidecar listens there. Check that it is running, and its --listen address"
         : String.valueOf(fault.getMessage())
             .replace(PAGE, "")
             .replace(INSPECT, "")
@@ -74,22 +73,22 @@ public final class SidecarHttp {
       case 401 ->
           throw new SourceException(
               Kind.UNAUTHENTICATED,
-              "the sidecar requires another user or password: give --user and --password-file");
+              "the sidecar requires a valid user and password. Pass --user and --password-file");
       case 503 ->
           throw new SourceException(
-              Kind.UNAVAILABLE, "the sidecar has only just started; try again in some seconds");
+              Kind.UNAVAILABLE, "the sidecar is still starting. Try again in a few seconds");
       // Plain HTTP to a port that speaks TLS.
       case 400 -> throw StatusFault.of(answer);
       default ->
           throw new SourceException(
-              Kind.GARBAGE, "no etcd-probe sidecar answers there (status " + answer.status() + ")");
+              Kind.GARBAGE, "this server is not an etcd-probe sidecar (status " + answer.status() + ")");
     }
     SidecarVerdict verdict = VerdictParser.parse(answer.body());
     // Both times are of the sidecar's clock.
     long age = answer.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
     if (age > oldestSeconds) {
       throw new SourceException(
-          Kind.UNAVAILABLE, "the sidecar has not judged for " + age + " s: it hangs, see its log");
+          Kind.UNAVAILABLE, "the sidecar's last report is " + age + "s old, so it is stuck. Check its log");
     }
     return verdict;
   }

@@ -22,17 +22,15 @@ final class StatusFault {
       case 401 ->
           fault(
               Kind.UNAUTHENTICATED,
-              "the server requires a login (401), which etcd itself does not: log in to the proxy"
-                  + " in front of it, or bypass it");
+              "a proxy requires a login (401). Connect to etcd directly");
       case 403 ->
           fault(
               Kind.FORBIDDEN,
-              "the server refuses the probe (403): permit the probe to read this address");
+              "access denied (403). Allow etcd-probe to read this URL");
       case 404 ->
           fault(
               Kind.NOT_ETCD,
-              "there is no such page (404): give one of the member's client URLs"
-                  + " (--listen-client-urls)");
+              "not found (404). Use one of the member's client URLs (--listen-client-urls)");
       default -> other(answer);
     };
   }
@@ -40,8 +38,8 @@ final class StatusFault {
   private static SourceException badRequest(InputStream body) throws IOException {
     String answer = new String(body.readNBytes(1024), StandardCharsets.ISO_8859_1);
     return answer.contains(WANTS_TLS)
-        ? fault(Kind.TLS, "the member speaks TLS here: use https:// instead of http://")
-        : fault(Kind.NOT_ETCD, "the server there does not understand the request (400)");
+        ? fault(Kind.TLS, "this port requires TLS. Use https:// instead of http://")
+        : fault(Kind.NOT_ETCD, "bad request (400). Check the address and port");
   }
 
   private static SourceException other(HttpResponse answer) {
@@ -50,19 +48,19 @@ final class StatusFault {
       String target = Objects.requireNonNullElse(answer.location(), "nowhere");
       return fault(
           Kind.NOT_ETCD,
-          "the server there redirects to "
+          "the server redirects to "
               + OneLine.brief(target)
               + " ("
               + status
-              + "), which etcd does not do: give the member's own address");
+              + "), so it is not etcd. Use the member's own address");
     }
     return fault(
         status < 500 ? Kind.NOT_ETCD : Kind.OTHER,
-        "the answer has the HTTP status "
+        "HTTP status "
             + status
             + (status < 500
                 ? ", which etcd does not send"
-                : ": the member, or a proxy in front of it, fails"));
+                : " from the member or a proxy in front of it"));
   }
 
   private static SourceException fault(Kind kind, String message) {

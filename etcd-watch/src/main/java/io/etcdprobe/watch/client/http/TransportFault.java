@@ -49,15 +49,13 @@ final class TransportFault {
     if (has(UnknownHostException.class)) {
       return fault(
           Kind.UNRESOLVABLE,
-          "the host "
-              + endpoint.host()
-              + " has no address: check its spelling and the name service",
+          "cannot resolve " + endpoint.host() + ". Check the spelling and DNS",
           failure);
     }
     if (mentions("Network is unreachable")) {
       return fault(
           Kind.NO_ROUTE,
-          "this machine has no route to the host: check its network connection",
+          "network is unreachable. Check this machine's network connection",
           failure);
     }
     if (has(SSLException.class)) {
@@ -69,8 +67,7 @@ final class TransportFault {
     if (has(Connection.Http2AloneException.class)) {
       return fault(
           Kind.NOT_ETCD,
-          "this port serves only gRPC, as with --listen-client-http-urls: give --metrics-endpoints"
-              + " the address where the member serves HTTP",
+          "this port serves only gRPC. Pass the member's --listen-client-http-urls with --metrics-endpoints",
           failure);
     }
     if (has(ProtocolException.class)
@@ -78,16 +75,16 @@ final class TransportFault {
         || has(MalformedChunkCodingException.class)) {
       return fault(
           Kind.NOT_ETCD,
-          "the server there does not speak HTTP, or speaks TLS: check the port and https://",
+          "the response is not HTTP. Check the port, and use https:// if it requires TLS",
           failure);
     }
     if (mentions("received no bytes") && !endpoint.secure()) {
       return fault(
           Kind.OTHER,
-          "the connection was closed without an answer: if the member speaks TLS, use https://",
+          "connection closed without a response. If this port requires TLS, use https://",
           failure);
     }
-    return fault(Kind.OTHER, "the exchange broke off (" + reason() + ")", failure);
+    return fault(Kind.OTHER, "the connection was lost (" + reason() + ")", failure);
   }
 
   private SourceException explainTls(Throwable failure) {
@@ -98,8 +95,7 @@ final class TransportFault {
     if (mentions("refused")) {
       return fault(
           Kind.REFUSED,
-          "nothing listens there: check that etcd runs and has this address in"
-              + " --listen-client-urls",
+          "connection refused. Check the address and port, and that etcd is running",
           failure);
     }
     return fault(Kind.OTHER, "cannot reach the host (" + reason() + ")", failure);
@@ -118,9 +114,7 @@ final class TransportFault {
   private static SourceException unconnected(Kind kind, Duration timeout, Throwable failure) {
     return fault(
         kind,
-        "no connection within "
-            + text(timeout)
-            + ": check that the host is up and that no firewall drops the packets",
+        "connection timed out after " + text(timeout) + ". Check the address and the firewall",
         failure);
   }
 
@@ -128,7 +122,7 @@ final class TransportFault {
   static SourceException unanswered(Duration timeout, Throwable failure) {
     return fault(
         Kind.TIMEOUT,
-        "no answer within " + text(timeout) + ": the member hangs, or is overloaded",
+        "timed out after " + text(timeout),
         failure);
   }
 
@@ -136,9 +130,7 @@ final class TransportFault {
   static SourceException late(Duration timeout, Throwable failure) {
     return fault(
         Kind.TIMEOUT,
-        "the answer was not complete within "
-            + text(timeout)
-            + ": the member or the network is too slow, or the timeout too short",
+        "timed out after " + text(timeout) + " while reading the response",
         failure);
   }
 

@@ -67,7 +67,7 @@ public final class DebugVarsParser {
       return page(BoundedInput.of(in, MAX_BYTES).readAllBytes());
     } catch (BoundedInput.ExceededException tooLong) {
       throw new SourceException(
-          Kind.TOO_LARGE, "/debug/vars does not end within 1 MiB; etcd's has far less", tooLong);
+          Kind.TOO_LARGE, "/debug/vars is over 1 MiB, which is too large for etcd", tooLong);
     } catch (JsonProcessingException | UnexpectedException malformed) {
       throw new SourceException(
           Kind.GARBAGE, "/debug/vars is not the JSON that etcd sends", malformed);
@@ -77,7 +77,7 @@ public final class DebugVarsParser {
   private RaftReading page(byte[] page) throws SourceException, IOException {
     if (!startsWithBrace(page)) {
       throw new SourceException(
-          Kind.NOT_ETCD, "/debug/vars is not JSON: the server there is not etcd", null);
+          Kind.NOT_ETCD, "/debug/vars is not JSON, so this server is not etcd", null);
     }
     List<String> arguments = List.of();
     RaftStatus raft = null;
@@ -99,7 +99,7 @@ public final class DebugVarsParser {
     }
     if (NOBODY.equals(raft.words.get("id"))) {
       // A member that is shutting down still responds on an open connection, with zeros.
-      throw new SourceException(Kind.UNAVAILABLE, "the member is ending");
+      throw new SourceException(Kind.UNAVAILABLE, "the member is shutting down");
     }
     FlagsReading flags = flags(arguments);
     return new RaftReading(

@@ -31,7 +31,7 @@ public final class HealthParser {
     byte[] bytes = body.readNBytes(MAX_BYTES + 1);
     if (bytes.length > MAX_BYTES) {
       throw new SourceException(
-          Kind.TOO_LARGE, "the health check's answer is over 64 KiB; etcd's has a few lines");
+          Kind.TOO_LARGE, "the health response is over 64 KiB, which is too large for etcd");
     }
     String health = null;
     String reason = "";
@@ -57,6 +57,6 @@ public final class HealthParser {
 
   private static SourceException notEtcd(@Nullable Exception cause) {
     return new SourceException(
-        Kind.NOT_ETCD, "the answer is not that of etcd's health check", cause);
+        Kind.NOT_ETCD, "the response is not from etcd's health check", cause);
   }
 }

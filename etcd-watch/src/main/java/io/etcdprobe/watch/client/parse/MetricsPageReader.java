@@ -29,7 +29,7 @@ final class MetricsPageReader {
 
   private static final String TYPE = "TYPE";
 
-  private static final String BROKE_OFF = "has no end: the page broke off";
+  private static final String BROKE_OFF = "is incomplete: the page was truncated";
 
   private final LineReader lines;
   private final SeriesCache known;
@@ -347,8 +347,8 @@ final class MetricsPageReader {
       return new SourceException(
           Kind.NOT_ETCD,
           startsWith(0, "<")
-              ? "the answer is a web page, not etcd's metrics"
-              : "the answer is not etcd's metrics: line %d %s"
+              ? "the response is a web page, not etcd's metrics"
+              : "the response is not etcd's metrics: line %d %s"
                   .formatted(lines.number(), malformed.getMessage()),
           malformed);
     }

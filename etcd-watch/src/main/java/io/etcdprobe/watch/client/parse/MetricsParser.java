@@ -96,7 +96,7 @@ public final class MetricsParser {
     } catch (BoundedInput.ExceededException tooLong) {
       throw new SourceException(
           Kind.TOO_LARGE,
-          "the metrics page does not end within " + (most >> 20) + " MiB; etcd's has far less",
+          "the metrics page is over " + (most >> 20) + " MiB, which is too large for etcd",
           tooLong);
     }
   }

@@ -47,8 +47,7 @@ public final class VerdictParser {
       throw JsonErrors.unknownConstant(mismatch) != null
           ? new SourceException(
               Kind.GARBAGE,
-              "the sidecar's answer has what this version does not know; use the same version of"
-                  + " etcd-probe for both",
+              "the sidecar's response has values that this version does not know. Use the same version of etcd-probe for both",
               mismatch)
           : garbage(mismatch);
     } catch (BoundedInput.ExceededException
@@ -59,6 +58,6 @@ public final class VerdictParser {
   }
 
   private static SourceException garbage(Exception cause) {
-    return new SourceException(Kind.GARBAGE, "the answer is not that of etcd-probe sidecar", cause);
+    return new SourceException(Kind.GARBAGE, "the response is not from an etcd-probe sidecar", cause);
   }
 }

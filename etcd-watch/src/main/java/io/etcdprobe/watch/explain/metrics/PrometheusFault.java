@@ -161,11 +161,7 @@ final class PrometheusFault {
   }
 
   private static String tls(String text) {
-    String options =
-        text.contains("client certificate")
-            ? " (--cert and --key)"
-            : text.contains("CA") ? " (--cacert)" : "";
-    return text.replace("the member", "the server") + options;
+    return text.replace("the member", "the server");
   }
 
   private static SourceException fault(PrometheusServer server, Kind kind, String text) {

@@ -47,7 +47,7 @@ public final class LoadReader {
       return failed(
           start,
           ReadError.Kind.NOT_ETCD,
-          endpoint + ": its metrics are not those of an etcd member");
+          endpoint + ": the metrics are not from an etcd member");
     }
     clock.sleep(nanos);
     ReadResult<MetricsReading> second = member.metrics();
@@ -56,14 +56,14 @@ public final class LoadReader {
     }
     if (!second.answer().sameProcess(first.answer())) {
       return failed(
-          start, ReadError.Kind.UNAVAILABLE, endpoint + ": it was restarted while it was read");
+          start, ReadError.Kind.UNAVAILABLE, endpoint + ": the member restarted during the measurement");
     }
     long watched = second.endNanos() - first.endNanos();
     if (!(second.answer().growth(EtcdMetric.PROPOSALS_APPLIED, first.answer()) > 0)) {
       return failed(
           start,
           ReadError.Kind.OTHER,
-          endpoint + ": there were no writes in the measured time, so there is no load to copy");
+          endpoint + ": there were no writes during the measurement, so there is no load to copy");
     }
     FlagsReading started = member.start();
     RaftReading raft = member.raft().answer();
@@ -92,7 +92,7 @@ public final class LoadReader {
     return ReadResult.failed(
         start,
         clock.nanoTime(),
-        error == null ? new ReadError(ReadError.Kind.OTHER, "no answer") : error);
+        error == null ? new ReadError(ReadError.Kind.OTHER, "no response") : error);
   }
 
   private static CopiedLoad load(

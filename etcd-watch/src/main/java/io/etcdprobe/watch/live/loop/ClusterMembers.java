@@ -232,9 +232,9 @@ final class ClusterMembers {
               member.id,
               false,
               UnwatchedMember.Kind.LEFT,
-              "it left the cluster, and nobody answers at "
+              "it left the cluster, and nothing responds at "
                   + endpoint
-                  + ": no longer give this endpoint");
+                  + ". Remove this endpoint");
     }
   }
 

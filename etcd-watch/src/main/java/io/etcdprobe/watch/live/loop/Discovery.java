@@ -141,7 +141,7 @@ final class Discovery {
             of(
                 member,
                 UnwatchedMember.Kind.MISLEADING_ADDRESS,
-                "another member answers at " + OneLine.of(String.join(", ", member.clientUrls()))));
+                "another member responds at " + OneLine.of(String.join(", ", member.clientUrls()))));
       }
     }
     return unwatched;
@@ -206,8 +206,7 @@ final class Discovery {
   private @Nullable String unusable(String url) {
     String why = ClientUrl.unusable(url);
     return why == null && encrypted && !ClientUrl.of(url).secure()
-        ? "it is not encrypted, and the given endpoints are; give it as an endpoint too, or let the"
-            + " member advertise https (--advertise-client-urls)"
+        ? "it is not encrypted, but the given endpoints are. Add it to --endpoints, or advertise an https URL (--advertise-client-urls)"
         : why;
   }
 }

@@ -58,6 +58,6 @@ final class MetricsRequest {
                     + page.memberId()
                     + ", not from this member, "
                     + id
-                    + ": check --metrics-endpoints"));
+                    + ". Check --metrics-endpoints"));
   }
 }

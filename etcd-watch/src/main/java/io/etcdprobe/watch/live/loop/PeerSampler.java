@@ -106,7 +106,7 @@ final class PeerSampler {
     try {
       reading = known.reading(sockets.read(known.ports()));
     } catch (IOException refused) {
-      String text = "the kernel's figures of connections are unavailable: " + refused.getMessage();
+      String text = "the kernel's TCP statistics are unavailable: " + refused.getMessage();
       readings.add(
           ReadResult.failed(start, clock.nanoTime(), new ReadError(ReadError.Kind.OTHER, text)));
       return;
@@ -163,12 +163,11 @@ final class PeerSampler {
     }
     if (!reading.here()) {
       return PeersReport.notKnown(
-          "the member's peer port is not in etcd-probe's network namespace; run etcd-probe in the"
-              + " member's (hostNetwork)");
+          "the member's peer port is not in etcd-probe's network namespace. Run etcd-probe in the member's namespace (hostNetwork)");
     }
     if (reading.connections().isEmpty()) {
       return PeersReport.notKnown(
-          "etcd-probe's network namespace has no connection of the member to its peers");
+          "the member has no peer connections in etcd-probe's network namespace");
     }
     synchronized (tally) {
       return new PeersReport(

@@ -62,7 +62,7 @@ final class ProxyDetector {
       return unwatched(
           member,
           UnwatchedMember.Kind.OTHER_CLUSTER,
-          "a member of another cluster is there: watch each cluster by itself");
+          "this member belongs to another cluster. Watch each cluster separately");
     }
     String reason = reason(member);
     return reason == null ? null : unwatched(member, UnwatchedMember.Kind.PROXY, reason);
@@ -76,13 +76,11 @@ final class ProxyDetector {
   private static @Nullable String reason(WatchedMember member) {
     for (ReadResult<List<MemberInfo>> outcome : member.members.all()) {
       if (outcome.answer() != null && ofProxy(outcome.answer())) {
-        return "a gRPC proxy answers there and hides the members: give the members' own client"
-            + " URLs";
+        return "this is a gRPC proxy, which hides the members. Use the members' own client URLs";
       }
     }
     return hasSeveralIds(member) && comesBack(answers(member))
-        ? "several members answer there in turn, as behind a load balancer: give the members' own"
-            + " client URLs"
+        ? "several members respond here in turn, as behind a load balancer. Use the members' own client URLs"
         : null;
   }
 

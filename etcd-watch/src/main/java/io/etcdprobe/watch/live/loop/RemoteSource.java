@@ -138,8 +138,7 @@ final class RemoteSource implements MemberSource {
     return outcome.failed(
         new ReadError(
             ReadError.Kind.NOT_ETCD,
-            "this address serves HTTP but not gRPC: give one of --listen-client-urls as endpoint,"
-                + " and this one with --metrics-endpoints"));
+            "this port serves HTTP but not gRPC. Pass etcd's client port with --endpoints, and this one with --metrics-endpoints"));
   }
 
   private MemberHttp pages() {

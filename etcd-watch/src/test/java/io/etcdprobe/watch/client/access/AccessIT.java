@@ -99,7 +99,7 @@ class AccessIT {
     "ec.crt, ec-encrypted.key, is encrypted",
     "rsa.crt, rsa-encrypted.key, is encrypted",
     "ec.crt, ec.crt, contains no private key",
-    "ec.key, ec.key, holds no certificate",
+    "ec.key, ec.key, contains no certificate",
     "ec.crt, missing.key, does not exist",
     "missing.crt, ec.key, does not exist"
   })
@@ -116,7 +116,7 @@ class AccessIT {
   @Test
   void shouldTellACertificateOutOfDate() throws Exception {
     pki.issue("old", "DNS:probe", "EC", "-days", "-1");
-    assertFault(withKey("old.crt", "old.key"), "has expired at ");
+    assertFault(withKey("old.crt", "old.key"), "expired at ");
   }
 
   @ParameterizedTest

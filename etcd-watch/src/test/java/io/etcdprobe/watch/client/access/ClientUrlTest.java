@@ -41,8 +41,8 @@ class ClientUrlTest {
         "ftp://10.0.0.1:2379 | neither http nor https",
         "10.0.0.1:2379 | not a URL",
         "'' | not a URL",
-        "http:// | names no host",
-        "http://:2379 | names no host",
+        "http:// | has no host",
+        "http://:2379 | has no host",
         "http://a..b:2379 | neither a name nor an address",
         "http://a b:2379 | neither a name nor an address",
         "http://%31:2379 | neither a name nor an address",
@@ -58,7 +58,7 @@ class ClientUrlTest {
         "http://[::1]2379 | brackets",
         "http://[fe80::1%eth0]:2379 | zone",
         "http://[fe80::1%25eth0]:2379 | zone",
-        "http://root@10.0.0.1:2379 | holds a user",
+        "http://root@10.0.0.1:2379 | contains a user name",
         "http://10.0.0.1:2379/etcd | more than a host and a port",
         "http://10.0.0.1:2379?a=b | more than a host and a port"
       })
@@ -73,7 +73,7 @@ class ClientUrlTest {
   @ValueSource(
       strings = {"http://0.0.0.0:2379", "http://[::]:2379", "https://[0:0:0:0:0:0:0:0]:2379"})
   void anAdvertisedAddressThatStandsForEveryOneLeadsNowhere(String url) {
-    assertThat(ClientUrl.unusable(url)).contains("every address of the member's own host");
+    assertThat(ClientUrl.unusable(url)).contains("is a wildcard address");
     assertThat(ClientUrl.of(url).port()).isEqualTo(2379);
   }
 

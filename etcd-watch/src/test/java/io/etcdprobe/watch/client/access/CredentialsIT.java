@@ -121,7 +121,7 @@ class CredentialsIT {
     Identity before = credentials.identity();
     copy(second.certificate(), "tls.crt");
     expectNotice(credentials, "tls.key does not match the certificate");
-    assertThat(credentials.notices().toString()).contains("what was read before is still used");
+    assertThat(credentials.notices().toString()).contains("still using the previous version");
     assertThat(credentials.identity()).isSameAs(before);
     copy(second.key(), "tls.key");
     expectRotation(credentials, before);
@@ -207,7 +207,7 @@ class CredentialsIT {
     assertThat(Objects.requireNonNull(credentials.certificateEnd()).getEpochSecond())
         .isEqualTo(end.getEpochSecond());
     dayTime = end.plusSeconds(1);
-    assertThat(credentials.notices().toString()).contains("tls.crt has expired at 2");
+    assertThat(credentials.notices().toString()).contains("tls.crt expired at 2");
     ReadError refused = new ReadError(Kind.TLS, "the member refuses");
     assertThat(credentials.explained(refused).text())
         .startsWith("the member refuses; the client cert");

@@ -75,7 +75,7 @@ class HostResolverTest {
               SourceException.class, () -> member.metrics(new MetricsParser(Set.of())));
       assertThat(fault.kind()).isEqualTo(Kind.REFUSED);
       assertThat(fault)
-          .hasMessageStartingWith("http://etcd_2:" + port + "/metrics: nothing listens there");
+          .hasMessageStartingWith("http://etcd_2:" + port + "/metrics: connection refused");
     }
   }
 }

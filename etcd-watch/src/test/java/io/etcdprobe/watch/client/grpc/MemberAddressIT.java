@@ -173,10 +173,10 @@ class MemberAddressIT {
     try (MemberGrpc grpc = grpc("etcd_3", null, names, Asked.PATIENT);
         MemberHttp http = http("etcd_3", null, names, Asked.PATIENT)) {
       assertThat(error(grpc.status(), Kind.TLS).text())
-          .contains("the member's certificate is not for etcd_3");
+          .contains("the member's certificate is not valid for etcd_3");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
       assertThat(fault.kind()).isEqualTo(Kind.TLS);
-      assertThat(fault).hasMessageContaining("the member's certificate is not for etcd_3");
+      assertThat(fault).hasMessageContaining("the member's certificate is not valid for etcd_3");
     }
   }
 
@@ -185,10 +185,10 @@ class MemberAddressIT {
     try (MemberGrpc grpc = grpc("etcd_2", null, NOBODY, Asked.PATIENT);
         MemberHttp http = http("etcd_2", null, NOBODY, Asked.PATIENT)) {
       assertThat(error(grpc.status(), Kind.UNRESOLVABLE).text())
-          .contains("the host etcd_2 has no address");
+          .contains("cannot resolve etcd_2");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
       assertThat(fault.kind()).isEqualTo(Kind.UNRESOLVABLE);
-      assertThat(fault).hasMessageContaining("the host etcd_2 has no address");
+      assertThat(fault).hasMessageContaining("cannot resolve etcd_2");
     }
   }
 }

@@ -179,7 +179,7 @@ class MemberGrpcIT {
   void shouldTellThatNobodyListens() throws Exception {
     try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
       ReadResult<?> refused = member.status();
-      assertThat(error(refused, Kind.REFUSED).text()).contains("nothing listens there");
+      assertThat(error(refused, Kind.REFUSED).text()).contains("connection refused");
       assertThat(refused.nanos()).isLessThan(Asked.PATIENT.toNanos() / 2);
     }
   }
@@ -211,7 +211,7 @@ class MemberGrpcIT {
             member(URI.create(scheme + "://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
       for (int i = 0; i < 3; i++) {
         ReadResult<?> late = member.status();
-        assertThat(error(late, Kind.NO_CONNECTION).text()).contains("no connection within 300ms");
+        assertThat(error(late, Kind.NO_CONNECTION).text()).contains("connection timed out after 300ms");
         assertThat(late.nanos()).isBetween(SHORT.toNanos() / 2, 10 * SHORT.toNanos());
       }
     }
@@ -262,7 +262,7 @@ class MemberGrpcIT {
       awaitLeader(halted);
       answer(member.status());
       halted.halt();
-      assertThat(error(member.status(), Kind.TIMEOUT).text()).contains("no answer within");
+      assertThat(error(member.status(), Kind.TIMEOUT).text()).contains("timed out after");
       for (int i = 0; i < 5; i++) {
         // The kernel accepts a new connection, but nobody answers on it.
         assertThat(member.status().error())

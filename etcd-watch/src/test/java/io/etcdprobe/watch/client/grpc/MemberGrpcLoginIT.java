@@ -155,7 +155,7 @@ class MemberGrpcLoginIT {
   void shouldTellThatAUserIsWanted() throws Exception {
     try (MemberGrpc member = member(null, null)) {
       assertThat(error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED).text())
-          .contains("give a user and its password");
+          .contains("Pass --user and --password-file");
     }
   }
 

@@ -131,7 +131,7 @@ class MemberGrpcTlsIT {
   @ParameterizedTest
   @ValueSource(strings = {"etcd-1.etcd", "a.b.wild.test", "wild.test", "127.0.0.2"})
   void shouldTellThatTheCertificateIsForAnotherName(String name) throws Exception {
-    assertTlsTrouble(access(pki, probe, name), "the member's certificate is not for " + name);
+    assertTlsTrouble(access(pki, probe, name), "the member's certificate is not valid for " + name);
     SourceException fault =
         Assertions.catchThrowableOfType(
             SourceException.class, () -> readOverHttp(access(pki, probe, name)));
@@ -149,10 +149,10 @@ class MemberGrpcTlsIT {
 
   @Test
   void shouldTellAMemberThatItDoesNotTrust() throws Exception {
-    assertTlsTrouble(access(strangers, probe, null), "not signed by a CA that the probe trusts");
+    assertTlsTrouble(access(strangers, probe, null), "signed by an unknown CA");
     assertTlsTrouble(
         new Access(null, probe.certificate(), probe.key(), null, null, null),
-        "not signed by a CA that the probe trusts");
+        "signed by an unknown CA");
   }
 
   @Test

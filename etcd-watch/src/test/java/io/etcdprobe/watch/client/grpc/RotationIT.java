@@ -196,8 +196,8 @@ class RotationIT {
       etcd.kill();
       etcd.restart();
       await("it is back").until(() -> kind(member.status()) == Kind.TLS);
-      assertThat(error(member.status(), Kind.TLS).text()).contains("tls.crt has expired at 2");
-      assertThat(error(member.health(), Kind.TLS).text()).contains("tls.crt has expired at 2");
+      assertThat(error(member.status(), Kind.TLS).text()).contains("tls.crt expired at 2");
+      assertThat(error(member.health(), Kind.TLS).text()).contains("tls.crt expired at 2");
       use(old.caFile(), old.issue("fresh-probe", "DNS:probe"));
       await("it is let in").until(() -> member.status().ok());
       answer(member.health());

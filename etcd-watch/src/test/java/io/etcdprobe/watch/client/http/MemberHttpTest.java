@@ -199,7 +199,7 @@ class MemberHttpTest {
             },
             LONG);
     assertThat(fault.kind()).isEqualTo(Kind.TLS);
-    assertThat(fault).hasMessageEndingWith("use https:// instead of http://");
+    assertThat(fault).hasMessageEndingWith("Use https:// instead of http://");
   }
 
   // ---- no connection
@@ -212,7 +212,7 @@ class MemberHttpTest {
     assertThat(fault.kind()).isEqualTo(Kind.NO_ROUTE);
     assertThat(fault)
         .hasMessageEndingWith(
-            "this machine has no route to the host: check its network connection");
+            "network is unreachable. Check this machine's network connection");
   }
 
   @Test
@@ -224,15 +224,14 @@ class MemberHttpTest {
         .hasMessage(
             "http://127.0.0.1:"
                 + port
-                + "/metrics: nothing listens there: check that etcd runs and has this address in"
-                + " --listen-client-urls");
+                + "/metrics: connection refused. Check the address and port, and that etcd is running");
   }
 
   @Test
   void shouldTellThatAHostHasNoAddress() {
     SourceException fault = fault(member(URI.create("http://member.invalid:2379"), LONG));
     assertThat(fault.kind()).isEqualTo(Kind.UNRESOLVABLE);
-    assertThat(fault).hasMessageContaining("the host member.invalid has no address");
+    assertThat(fault).hasMessageContaining("cannot resolve member.invalid");
   }
 
   /** Silence shows that a host is down only if the host had time to answer. */
@@ -261,7 +260,7 @@ class MemberHttpTest {
       members.add(new MemberHttp(MemberHttpTest::noTls, endpoint, Duration.ofSeconds(1), slow));
       SourceException fault = fault(members.getLast());
       assertThat(fault.kind()).isEqualTo(kind);
-      assertThat(fault).hasMessageContaining("no connection within 1s");
+      assertThat(fault).hasMessageContaining("connection timed out after 1s");
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
     } finally {
       for (Socket waiting : queue) {
@@ -287,7 +286,7 @@ class MemberHttpTest {
   @Test
   void shouldGiveUpOnAServerThatNeverAnswers() throws Exception {
     assertThat(timeoutOf(RawServer::linger))
-        .hasMessageContaining("no answer within 300ms: the member hangs");
+        .hasMessageContaining("timed out after 300ms");
   }
 
   @Test
@@ -330,7 +329,7 @@ class MemberHttpTest {
               RawServer.send(connection, "HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n");
               drip(connection);
             }))
-        .hasMessageContaining("not complete within 300ms");
+        .hasMessageContaining("timed out after 300ms while reading");
   }
 
   @Test
@@ -387,7 +386,7 @@ class MemberHttpTest {
               },
               LONG);
       assertThat(fault.kind()).as(part).isEqualTo(Kind.OTHER);
-      assertThat(fault).hasMessageContaining("the exchange broke off");
+      assertThat(fault).hasMessageContaining("the connection was lost");
     }
   }
 
@@ -395,7 +394,7 @@ class MemberHttpTest {
   void shouldSuspectTlsWhereNothingIsAnswered() throws Exception {
     SourceException fault = faultOf(RawServer::request, LONG);
     assertThat(fault.kind()).isEqualTo(Kind.OTHER);
-    assertThat(fault).hasMessageEndingWith("if the member speaks TLS, use https://");
+    assertThat(fault).hasMessageEndingWith("If this port requires TLS, use https://");
   }
 
   @ParameterizedTest

@@ -95,7 +95,7 @@ class MemberTlsIT {
   void shouldTellAMemberThatItDoesNotTrust() throws Exception {
     try (RawServer server = server(member.trusting(probe), false)) {
       assertTlsFault(
-          Keys.withoutKeys(stranger), server.https("127.0.0.1"), "not signed by a CA that");
+          Keys.withoutKeys(stranger), server.https("127.0.0.1"), "signed by an unknown CA");
     }
   }
 
@@ -106,11 +106,11 @@ class MemberTlsIT {
       assertTlsFault(
           Keys.withoutKeys(other),
           server.https("127.0.0.1"),
-          "the member's certificate is not for 127.0.0.1");
+          "the member's certificate is not valid for 127.0.0.1");
       assertTlsFault(
           Keys.withoutKeys(other),
           server.https("localhost"),
-          "the member's certificate is not for localhost");
+          "the member's certificate is not valid for localhost");
     }
   }
 
@@ -119,7 +119,7 @@ class MemberTlsIT {
     Keys old = Keys.make(directory, "old", "ip:127.0.0.1", "-startdate", "-10d", "-validity", "5");
     try (RawServer server = server(old.trusting(probe), false)) {
       assertTlsFault(
-          Keys.withoutKeys(old), server.https("127.0.0.1"), "certificate has expired: renew it");
+          Keys.withoutKeys(old), server.https("127.0.0.1"), "certificate has expired. Renew it");
     }
     Keys early = Keys.make(directory, "early", "ip:127.0.0.1", "-startdate", "+10d");
     try (RawServer server = server(early.trusting(probe), false)) {
@@ -181,7 +181,7 @@ class MemberTlsIT {
       assertTlsFault(
           Keys.withoutKeys(member),
           server.https("127.0.0.1"),
-          "does not speak TLS here: use http:// instead of https://");
+          "does not use TLS. Use http:// instead of https://");
     }
   }
 

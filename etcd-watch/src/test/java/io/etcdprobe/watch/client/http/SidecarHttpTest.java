@@ -70,11 +70,11 @@ class SidecarHttpTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "401 Unauthorized|give --user and --password-file",
-        "503 Service Unavailable|has only just started",
-        "404 Not Found|no etcd-probe sidecar answers there (status 404)",
-        "400 Bad Request|does not understand the request (400)",
-        "200 OK|is not that of etcd-probe sidecar"
+        "401 Unauthorized|Pass --user and --password-file",
+        "503 Service Unavailable|is still starting",
+        "404 Not Found|is not an etcd-probe sidecar (status 404)",
+        "400 Bad Request|bad request (400)",
+        "200 OK|is not from an etcd-probe sidecar"
       })
   void shouldSayWhyThereIsNoVerdict(String status, String reason) throws Exception {
     try (RawServer server = new RawServer(RawServer.answering(status, "", "{}"))) {
@@ -92,7 +92,7 @@ class SidecarHttpTest {
         new RawServer(RawServer.answering("200 OK", MINUTES_LATER, VerdictParserTest.page()))) {
       assertThat(
               catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
-          .hasMessageContaining("the sidecar has not judged for 300s");
+          .hasMessageContaining("the sidecar's last report is 300s old");
     }
   }
 

@@ -510,7 +510,7 @@ class MetricsParserTest {
     }
     assertThat(fault(ours + line.replaceFirst("^$", "x")))
         .as("a page that breaks off in it")
-        .hasMessageContaining("the page broke off");
+        .hasMessageContaining("the page was truncated");
   }
 
   /** Spellings of one of our samples that Prometheus accepts, with the value and the label To. */
@@ -596,7 +596,7 @@ class MetricsParserTest {
   void shouldTellAWebPageFromEtcd() {
     SourceException fault = fault("<!doctype html>\n<html><body>Welcome</body></html>\n");
     assertThat(fault.kind()).isEqualTo(Kind.NOT_ETCD);
-    assertThat(fault).hasMessage("the answer is a web page, not etcd's metrics");
+    assertThat(fault).hasMessage("the response is a web page, not etcd's metrics");
   }
 
   @ParameterizedTest

@@ -114,12 +114,12 @@ public class VerdictParserTest {
       value = {
         "disk-slow|disk-moody|use the same version of etcd-probe for both",
         "\"status\":\"warning\"|\"status\":\"odd\"|use the same version",
-        "sidecar/v1|sidecar/v2|is not that of etcd-probe sidecar",
-        "\"term\":7|\"term\":99999999999999999999|is not that of",
-        "\"term\":7|\"term\":\"7\"|is not that of",
-        "\"heartbeat_ns\":100000000|\"heartbeat_ns\":-1|is not that of",
-        "2026-12-18T19:00:00.250Z|yesterday|is not that of",
-        "\"members\":|\"membres\":|is not that of"
+        "sidecar/v1|sidecar/v2|is not from an etcd-probe sidecar",
+        "\"term\":7|\"term\":99999999999999999999|is not from",
+        "\"term\":7|\"term\":\"7\"|is not from",
+        "\"heartbeat_ns\":100000000|\"heartbeat_ns\":-1|is not from",
+        "2026-12-18T19:00:00.250Z|yesterday|is not from",
+        "\"members\":|\"membres\":|is not from"
       })
   void shouldSayInOneLineThatItCannotReadIt(String part, String other, String reason) {
     String page = page().replace(part, other);

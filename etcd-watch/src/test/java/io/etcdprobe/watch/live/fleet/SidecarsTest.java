@@ -144,7 +144,7 @@ class SidecarsTest {
 
     assertThat(sidecars.trouble(completed(stall)))
         .isEqualTo(
-            "the sidecar of m2: it requires a password, and a fleet sends none: let it require a"
+            "the sidecar of m2: it requires a password, but a fleet sends none. Require a"
                 + " client certificate instead (client_auth_type)");
   }
 }

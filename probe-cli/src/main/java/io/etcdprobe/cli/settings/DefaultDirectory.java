@@ -1,0 +1,64 @@
+package io.etcdprobe.cli.settings;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.fsync.ProbeException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directory to measure when the user names none: where etcd lives or would live, or else the
+ * current directory.
+ *
+ * @param path an existing directory
+ * @param live whether a running member uses that disk
+ * @param timing of the local member; null if unknown
+ * @param reason one line that tells the user which directory is measured, and why
+ */
+public record DefaultDirectory(
+    Path path, boolean live, @Nullable ElectionTiming timing, String reason) {
+
+  /** Chooses the directory on this machine. */
+  public static DefaultDirectory find() {
+    return find(EtcdFinder.SYSTEM);
+  }
+
+  static DefaultDirectory find(EtcdFinder finder) {
+    EtcdFinder.Found found;
+    try {
+      found = finder.only();
+    } catch (ProbeException several) {
+      return current("several etcd processes run here. Pass a directory to measure etcd's disk");
+    }
+    if (found == null) {
+      Path future = finder.futureDataDirectory();
+      Path existing = future;
+      while (!Files.isDirectory(existing) && existing.getParent() != null) {
+        existing = existing.getParent();
+      }
+      return Files.isWritable(existing)
+          ? new DefaultDirectory(
+              existing,
+              false,
+              null,
+              "No etcd found. Measuring " + existing + ", because etcd would use " + future)
+          : current("etcd would use " + future + ", which we can't write to. Run with sudo for that");
+    }
+    LocalEtcd etcd = found.etcd();
+    Path directory = etcd.usableWalDirectory();
+    return directory != null && Files.isWritable(directory)
+        ? new DefaultDirectory(
+            directory,
+            etcd.running(),
+            etcd.timing(),
+            OneLine.of("Found " + etcd.name() + ". Measuring its disk in " + directory))
+        : current(
+            "we can't write to the disk of " + etcd.name() + ". Run with sudo, or pass a directory");
+  }
+
+  private static DefaultDirectory current(String reason) {
+    return new DefaultDirectory(
+        Path.of("."), false, null, "Measuring the current directory, because " + reason);
+  }
+}
