@@ -271,7 +271,7 @@ public final class DiskCommand extends ProbeCommand {
     boolean live = false;
     if (target == null) {
       DefaultDirectory found = DefaultDirectory.find();
-      if (!new OutputAudience(format).monitors()) {
+      if (!new OutputAudience(format.get()).monitors()) {
         System.err.println(found.reason());
       }
       target = found.path();

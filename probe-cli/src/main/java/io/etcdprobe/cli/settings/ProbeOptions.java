@@ -22,7 +22,8 @@ public record ProbeOptions(
           "probe-dir",
           ValueType.file("DIR"),
           null,
-          "directory on etcd's disk for test writes. Without it the disk is not probed");
+          "directory on etcd's disk for test writes. Without it the disk is probed only if"
+              + " endpoints is not set either");
   static final Setting<Path> DATA =
       Setting.ofLocal(
           "data-volume",
