@@ -67,6 +67,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jline.version>4.6.0</jline.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>5.14.5</junit.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -212,6 +213,23 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>${xz.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal</artifactId>
+        <version>${jline.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- JNI libraries for many platforms. The FFM provider needs none of them. -->
+            <groupId>org.jline</groupId>
+            <artifactId>jline-native</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

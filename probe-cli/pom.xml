@@ -61,6 +61,15 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal-ffm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- jetcd's libraries log through it; whatever they have to say is told by the outcomes. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -83,6 +92,16 @@
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+        <excludes>
+          <exclude>**/*.xz</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <!-- Filtering would corrupt the demo's trace. -->
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>**/*.xz</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

@@ -13,6 +13,7 @@ import io.etcdprobe.cli.reference.ManualCommand;
 import io.etcdprobe.cli.report.ReportCommand;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
+import io.etcdprobe.cli.watch.DemoCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
 import picocli.CommandLine.Command;
 
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
       CheckCommand.class,
       WatchCommand.class,
       TopCommand.class,
+      DemoCommand.class,
       ExplainCommand.class,
       DiskCommand.class,
       CompareCommand.class,

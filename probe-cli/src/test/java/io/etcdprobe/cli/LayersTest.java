@@ -141,10 +141,7 @@ class LayersTest {
               Feature.DISK,
               List.of("watch.live"),
               "disk --like copies the write load of a running member"),
-          new Allowed(
-              Feature.ATTRIBUTION,
-              List.of("watch.live", "export.text.watch.WatchScreen"),
-              "top reads a running member and redraws the terminal as watch does"),
+          new Allowed(Feature.ATTRIBUTION, List.of("watch.live"), "top reads a running member"),
           new Allowed(
               Feature.ATTRIBUTION,
               List.of(
@@ -419,6 +416,15 @@ class LayersTest {
                 access ->
                     access.getTargetOwner().isEquivalentTo(System.class)
                         && Set.of("out", "err", "in", "exit", "getenv").contains(access.getName())))
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyTheLiveScreenUsesJline() {
+    noClasses()
+        .that(resideOutsideOfPackages("io.etcdprobe.cli.screen.."))
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("org.jline.."))
         .check(CLASSES);
   }
 

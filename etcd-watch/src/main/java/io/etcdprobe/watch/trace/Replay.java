@@ -32,7 +32,12 @@ public final class Replay implements AutoCloseable {
    * @throws IOException if the file is unreadable, not a trace or too new, with a line for the user
    */
   public Replay(Path file) throws IOException {
-    trace = TraceReader.open(file);
+    this(TraceReader.open(file));
+  }
+
+  /** Replays an open trace, and closes it when this is closed. */
+  public Replay(TraceReader trace) {
+    this.trace = trace;
   }
 
   /**

@@ -16,12 +16,12 @@ import org.tukaani.xz.MemoryLimitException;
 /** Reads a trace, which may be compressed with gzip, xz or Zstandard. */
 public final class TraceReader implements AutoCloseable {
 
-  private final Path file;
+  private final String file;
   private final JsonParser in;
   private @Nullable WatchReadings previous;
   private int evaluations;
 
-  private TraceReader(Path file, JsonParser in) {
+  private TraceReader(String file, JsonParser in) {
     this.file = file;
     this.in = in;
   }
@@ -32,9 +32,27 @@ public final class TraceReader implements AutoCloseable {
    * @throws IOException if the file is unreadable, not a trace or too new, with a line for the user
    */
   public static TraceReader open(Path file) throws IOException {
+    return open(file.toString(), () -> Files.newInputStream(file));
+  }
+
+  /** Opens the bytes of a trace. */
+  @FunctionalInterface
+  public interface Source {
+
+    /** Returns a new stream, which the reader closes. */
+    InputStream open() throws IOException;
+  }
+
+  /**
+   * Opens a trace that need not be a file.
+   *
+   * @param file its name in error messages
+   * @throws IOException as {@link #open(Path)} does
+   */
+  public static TraceReader open(String file, Source source) throws IOException {
     InputStream raw = InputStream.nullInputStream();
     try {
-      raw = Files.newInputStream(file);
+      raw = source.open();
       InputStream text = Decompression.open(raw, Decompression.XZ_DEFAULT_KIB);
       checkHeader(text);
       return new TraceReader(file, TraceEncoder.JSON.createParser(text));

@@ -33,6 +33,11 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
     return paint("1", text);
   }
 
+  /** Returns the text in reverse video, for bars and badges. */
+  public String inverse(String text) {
+    return paint("7", text);
+  }
+
   public String faint(String text) {
     return paint("2", text);
   }

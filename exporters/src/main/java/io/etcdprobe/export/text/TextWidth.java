@@ -77,6 +77,13 @@ public final class TextWidth {
     return at;
   }
 
+  /** Returns the text, or its beginning and an ellipsis if it is wider than the given columns. */
+  public static String cut(String text, int columns) {
+    return of(text) <= columns
+        ? text
+        : text.substring(0, fitting(text, columns - 1)).stripTrailing() + "…";
+  }
+
   /**
    * Shortens a text that is too wide by leaving out its middle, because names differ at their ends.
    */

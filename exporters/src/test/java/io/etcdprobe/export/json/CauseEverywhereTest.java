@@ -99,9 +99,10 @@ class CauseEverywhereTest {
     WatchText.render(report.watch(), new Style(false, true, 120), ZoneOffset.UTC, text);
     String page = new StatusPage(report, null, WatchReports.NOW.plusSeconds(1), Map.of()).render();
 
-    assertThat(text.toString().replaceAll("\\s+", " ")).contains(cause.text());
+    assertThat(text.toString().replaceAll("\\s+", " ")).containsIgnoringCase(cause.text());
     assertThat(page).contains(cause.text());
-    assertThat(WatchLine.of(report.watch())).containsAnyOf(cause.text(), cause.key());
+    assertThat(String.join("\n", WatchLine.changes(null, report.watch())))
+        .containsAnyOf(cause.text(), cause.key());
   }
 
   @Test

@@ -7,6 +7,8 @@ import java.lang.foreign.MemorySegment;
 
 /** A standard stream and what it is connected to. */
 public enum Terminal {
+  /** Standard input. */
+  STDIN(0),
   /** Standard output. */
   STDOUT(1),
 

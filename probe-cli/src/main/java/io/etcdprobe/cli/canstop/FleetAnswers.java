@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.FaultsException;
+import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.fleet.FleetWatch;
 import io.etcdprobe.core.canstop.StopAnswer;
@@ -37,7 +38,7 @@ final class FleetAnswers {
       throws UsageException, InterruptedException {
     FleetReport report;
     try {
-      report = new FleetWatch(place, ROUND, false, true, true).look(LOOK, stop);
+      report = new FleetWatch(place, ROUND, false, true, Screen.style(true)).look(LOOK, stop);
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }

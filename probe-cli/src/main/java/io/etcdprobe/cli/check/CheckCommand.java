@@ -174,12 +174,7 @@ public final class CheckCommand extends ProbeCommand {
     Duration length = duration != null ? duration : FLEET_ROUND.multipliedBy(2).plusSeconds(3);
     try {
       return ExitStatus.of(
-          new FleetWatch(
-                  clusters,
-                  FLEET_ROUND,
-                  format.get() == Format.json,
-                  true,
-                  !display.style().colour())
+          new FleetWatch(clusters, FLEET_ROUND, format.get() == Format.json, true, display.style())
               .run(length, stop)
               .status());
     } catch (FaultsException refused) {

@@ -2,6 +2,9 @@ package io.etcdprobe.cli.common;
 
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.fsync.posix.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** What standard output can show. */
 public final class Screen {
@@ -23,6 +26,34 @@ public final class Screen {
     boolean colour = interactive && !noColor && (noColorSet == null || noColorSet.isEmpty());
     boolean unicode = System.out.charset().newEncoder().canEncode('▁');
     return new Style(colour, unicode, width(interactive));
+  }
+
+  /**
+   * Returns whether a live screen can be shown. That needs a terminal with cursor movement for
+   * input and output, and a process in the foreground.
+   */
+  public static boolean live() {
+    String type = System.getenv("TERM");
+    return type != null
+        && !type.isEmpty()
+        && !type.equals("dumb")
+        && Terminal.STDOUT.interactive()
+        && Terminal.STDIN.interactive()
+        && !inBackground();
+  }
+
+  /**
+   * The kernel stops a background process that changes the terminal's mode, as under timeout(1).
+   */
+  private static boolean inBackground() {
+    try {
+      String stat = Files.readString(Path.of("/proc/self/stat"));
+      // After the name: state, ppid, pgrp, session, tty_nr, tpgid. See proc_pid_stat(5).
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      return !fields[5].equals("-1") && !fields[5].equals(fields[2]);
+    } catch (IOException noProc) {
+      return false;
+    }
   }
 
   private static int width(boolean interactive) {

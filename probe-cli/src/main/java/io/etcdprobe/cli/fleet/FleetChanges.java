@@ -5,7 +5,6 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.export.text.watch.WatchLine;
 import java.io.PrintStream;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Prints what changes in many clusters, a line for each change. Use from one thread. */
@@ -37,9 +36,8 @@ final class FleetChanges {
     if (report != null) {
       reported.put(cluster.name(), cluster);
       WatchReport last = before == null ? null : before.report();
-      List<String> lines =
-          last == null ? List.of(WatchLine.of(report)) : WatchLine.changes(last, report);
-      lines.forEach(line -> out.println(WatchLine.of(cluster.name(), line)));
+      WatchLine.changes(last, report)
+          .forEach(line -> out.println(WatchLine.of(cluster.name(), line)));
     }
   }
 }

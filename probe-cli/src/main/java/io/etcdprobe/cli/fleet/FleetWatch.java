@@ -2,15 +2,15 @@ package io.etcdprobe.cli.fleet;
 
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.Screen;
+import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.watch.FleetText;
-import io.etcdprobe.export.text.watch.WatchScreen;
-import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.live.fleet.Fleet;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FleetWatch {
 
-  /** Clusters in which nothing is wrong that have a line of their own in a single report. */
-  private static final int QUIET_ONES = 20;
-
   private static final long LOOK_AT_FILES_NANOS = 5_000_000_000L;
 
   private final FleetFiles files;
@@ -41,7 +37,6 @@ public final class FleetWatch {
   private final boolean once;
   private final Style style;
   private final PrintStream out;
-  private final PrintStream err;
   private final FleetChanges changes;
   private FleetPlan plan = new FleetPlan(List.of(), List.of(), List.of(), List.of(), List.of());
   private List<String> faults = List.of();
@@ -51,17 +46,16 @@ public final class FleetWatch {
    * @param round between two rounds of questions to each
    * @param json whether to print JSON
    * @param once whether to print one report, at the end
-   * @param noColor whether the user wants no colours
+   * @param style of text output
    */
-  public FleetWatch(Path place, Duration round, boolean json, boolean once, boolean noColor) {
+  public FleetWatch(Path place, Duration round, boolean json, boolean once, Style style) {
     this.files = new FleetFiles(place);
     this.round = round;
     this.json = json;
     this.once = once;
-    this.style = Screen.style(noColor);
+    this.style = style;
     this.out = System.out;
-    this.err = System.err;
-    this.changes = new FleetChanges(out, err);
+    this.changes = new FleetChanges(out, System.err);
   }
 
   /**
@@ -77,16 +71,17 @@ public final class FleetWatch {
       print(last);
       return last;
     }
-    boolean live = !json && Terminal.STDOUT.interactive();
+    boolean live = !json && Screen.live();
     FleetPlan first = plan();
     try (Fleet fleet = Fleet.start(round, live ? ignored -> {} : this::judged)) {
-      follow(fleet, first);
       if (live) {
-        try (WatchScreen screen =
-            new WatchScreen(out, style, ZoneId.systemDefault(), Terminal.STDOUT::rows)) {
+        try (LiveScreen screen = LiveScreen.open(style, stop::countDown)) {
+          StopSignals.handle(stop::countDown, screen::close);
+          follow(fleet, first);
           return wait(fleet, length, stop, screen);
         }
       }
+      follow(fleet, first);
       return wait(fleet, length, stop, null);
     }
   }
@@ -110,13 +105,13 @@ public final class FleetWatch {
   }
 
   private FleetReport wait(
-      Fleet fleet, @Nullable Duration length, CountDownLatch stop, @Nullable WatchScreen screen)
+      Fleet fleet, @Nullable Duration length, CountDownLatch stop, @Nullable LiveScreen screen)
       throws InterruptedException {
     long start = System.nanoTime();
     long lookedAt = start;
     while (length == null || System.nanoTime() - start < length.toNanos()) {
       if (screen != null) {
-        screen.show(plan.with(fleet.report()));
+        screen.show(new FleetText(plan.with(fleet.report())));
       }
       if (stop.await(1, TimeUnit.SECONDS) || out.checkError()) {
         break;
@@ -149,7 +144,7 @@ public final class FleetWatch {
   private void printNewFaults(List<String> now) {
     now.stream()
         .filter(fault -> !faults.contains(fault))
-        .forEach(fault -> err.println("etcd-probe: " + OneLine.of(fault)));
+        .forEach(fault -> System.err.println("etcd-probe: " + OneLine.of(fault)));
     faults = now;
   }
 
@@ -159,9 +154,7 @@ public final class FleetWatch {
         DocumentType.WATCH.writeLine(cluster.summary(report.time()), out);
       }
     } else {
-      StringBuilder page = new StringBuilder();
-      FleetText.render(report, style, ZoneId.systemDefault(), QUIET_ONES, page);
-      out.print(page);
+      out.print(new FleetText(report).summary(style));
     }
     out.flush();
   }

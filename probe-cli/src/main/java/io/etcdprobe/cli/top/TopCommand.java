@@ -2,6 +2,7 @@ package io.etcdprobe.cli.top;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
@@ -11,6 +12,7 @@ import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
 import io.etcdprobe.cli.settings.SettingOptions;
@@ -21,20 +23,14 @@ import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.top.TopText;
-import io.etcdprobe.export.text.watch.WatchScreen;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
 import io.etcdprobe.watch.live.load.TopReader;
 import io.etcdprobe.watch.live.loop.MemberSources;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +62,9 @@ import picocli.CommandLine.Option;
     options = {"--endpoints", "--duration", "--prefix", "--format"})
 public final class TopCommand extends ProbeCommand {
 
+  private static final Duration ONE_COUNT = Duration.ofSeconds(10);
+  private static final Duration LIVE_COUNT = Duration.ofSeconds(3);
+
   @Mixin private final SettingOptions cluster = SettingOptions.of(ClusterOptions.ENDPOINTS);
 
   @Mixin private final AccessOptions access = new AccessOptions();
@@ -74,9 +73,9 @@ public final class TopCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      defaultValue = "10s",
-      description = "how long to count (default: ${DEFAULT-VALUE})")
-  private Duration length;
+      description =
+          "count for this long, print the result and exit (default: live on a terminal, else 10s)")
+  private @Nullable Duration length;
 
   @Option(
       names = "--prefix",
@@ -90,8 +89,7 @@ public final class TopCommand extends ProbeCommand {
       description = "show the names of Kubernetes Secrets (default: secrets/NAMESPACE/*)")
   private boolean showSecretNames;
 
-  @Option(names = "--live", description = "count again and again, until Ctrl-C")
-  private boolean live;
+  @Mixin private final Display display = new Display();
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
@@ -102,11 +100,8 @@ public final class TopCommand extends ProbeCommand {
   public Integer call() throws Exception {
     LibraryLogs.silence();
     CarrierWatchdog.start();
-    if (length.isZero()) {
+    if (length != null && length.isZero()) {
       throw new UsageException("--duration: 0 counts nothing; give for example 10s");
-    }
-    if (live && length.compareTo(Duration.ofSeconds(1)) < 0) {
-      throw new UsageException("--duration: with --live, less than 1s would burden the member");
     }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
@@ -115,62 +110,49 @@ public final class TopCommand extends ProbeCommand {
       AccessOptions.checkConnection(settings, sources);
       AccessOptions.announce(settings);
       StopSignals.handle(this::stop, () -> {});
-      ReadResult<TopReport> first = read(sources, endpoints);
+      if (length == null && format.isText() && Screen.live()) {
+        repeat(sources, endpoints);
+        return ExitStatus.OK;
+      }
+      ReadResult<TopReport> first = read(sources, endpoints, length == null ? ONE_COUNT : length);
       TopReport report = first.answer();
       if (report == null) {
         throw new ProbeException(reason(first));
       }
-      if (live) {
-        repeat(first, sources, endpoints);
-      } else {
-        format.print(out -> TopText.print(report, out), out -> DocumentType.TOP.write(report, out));
-      }
+      format.print(
+          out -> out.print(new TopText(report).summary(display.style())),
+          out -> DocumentType.TOP.write(report, out));
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }
     return ExitStatus.OK;
   }
 
-  private void repeat(ReadResult<TopReport> first, MemberSources sources, List<URI> endpoints)
-      throws Exception {
-    PrintStream out = System.out;
-    try (WatchScreen screen =
-        new WatchScreen(out, Screen.style(true), ZoneId.systemDefault(), Terminal.STDOUT::rows)) {
-      ReadResult<TopReport> result = first;
+  /** Counts again and again on the live screen. Only a failure of the first count is an error. */
+  private void repeat(MemberSources sources, List<URI> endpoints)
+      throws IOException, InterruptedException, ProbeException {
+    try (LiveScreen screen = LiveScreen.open(display.style(), this::stop)) {
+      StopSignals.handle(this::stop, screen::close);
+      boolean first = true;
+      long wait;
       do {
-        show(result, screen);
+        ReadResult<TopReport> result = read(sources, endpoints, LIVE_COUNT);
         TopReport report = result.answer();
-        long period =
-            Math.max(
-                length.toNanos(), report == null ? 0 : KeyWatch.leastPeriodNanos(report.keys()));
-        if (!stopped.await(
-            result.startNanos() + period - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-          result = read(sources, endpoints);
+        if (first && report == null) {
+          throw new ProbeException(reason(result));
         }
-        // A count that a signal cut short does not replace a whole one.
-      } while (stopped.getCount() > 0);
+        // A count that was cut short does not replace a whole one.
+        if (first || stopped.getCount() > 0) {
+          screen.show(
+              report == null
+                  ? TopText.failure(reason(result), Instant.now())
+                  : new TopText(report));
+        }
+        first = false;
+        long period = report == null ? 0 : KeyWatch.leastPeriodNanos(report.keys());
+        wait = result.startNanos() + Math.max(LIVE_COUNT.toNanos(), period) - System.nanoTime();
+      } while (!stopped.await(wait, TimeUnit.NANOSECONDS));
     }
-  }
-
-  private void show(ReadResult<TopReport> result, WatchScreen screen)
-      throws IOException, ProbeException {
-    TopReport report = result.answer();
-    if (format.isText() && Terminal.STDOUT.interactive()) {
-      screen.show(report == null ? reason(result) : text(report));
-    } else if (report == null) {
-      System.err.println("etcd-probe: " + reason(result));
-    } else {
-      format.print(
-          out -> out.println(text(report)), out -> DocumentType.TOP.writeLine(report, out));
-    }
-  }
-
-  private static String text(TopReport report) {
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
-    TopText.print(report, new PrintStream(text, true, StandardCharsets.UTF_8));
-    return report.time().truncatedTo(ChronoUnit.SECONDS)
-        + "\n"
-        + text.toString(StandardCharsets.UTF_8);
   }
 
   private static String reason(ReadResult<TopReport> failed) {
@@ -178,7 +160,7 @@ public final class TopCommand extends ProbeCommand {
     return error == null ? "no answer" : error.text();
   }
 
-  private ReadResult<TopReport> read(MemberSources sources, List<URI> endpoints)
+  private ReadResult<TopReport> read(MemberSources sources, List<URI> endpoints, Duration time)
       throws InterruptedException {
     TopReader next = new TopReader(sources, endpoints);
     reader = next;
@@ -188,7 +170,7 @@ public final class TopCommand extends ProbeCommand {
     return next.read(
         Tool.version(Version.number()),
         KeyWatch.Request.forTop(prefix, showSecretNames),
-        length.toNanos());
+        time.toNanos());
   }
 
   private void stop() {

@@ -3,34 +3,51 @@ package io.etcdprobe.cli.watch;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.trace.Replay;
+import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Prints the reports of a trace, for {@code watch --replay}. */
-final class TraceReplay {
+/**
+ * Plays a trace, for {@code watch --replay} and {@code demo}.
+ *
+ * @param name of the trace, for error messages
+ * @param start the time in the trace up to which the replay never waits
+ */
+record TraceReplay(String name, TraceReader.Source source, Duration start) {
 
-  private TraceReplay() {}
+  /** Receives the steps of a replay. */
+  @FunctionalInterface
+  interface Listener {
+    void accept(Replay.Step step) throws IOException, ProbeException;
+  }
 
   /**
-   * Replays a trace until its end or until {@code stop} opens, and returns the last report.
+   * Replays the trace until its end or until {@code stop} opens, and returns the last report.
    *
-   * @throws ProbeException if the trace cannot be read to its end. The output has what came before
+   * @param realTime whether to keep the recorded intervals
+   * @throws ProbeException if the trace cannot be read to its end. The listener has received what
+   *     came before
    */
-  static WatchReport run(Path trace, boolean realTime, WatchOutput output, CountDownLatch stop)
+  WatchReport run(boolean realTime, Listener listener, CountDownLatch stop)
       throws InterruptedException, ProbeException {
-    try (Replay replay = new Replay(trace)) {
+    try (Replay replay = new Replay(TraceReader.open(name, source))) {
       Replay.Step step = Objects.requireNonNull(replay.next());
-      long start = System.nanoTime();
+      Long origin = null;
       while (true) {
-        output.show(step.report(), step.evaluation());
+        listener.accept(step);
+        if (origin == null && step.elapsedNanos() >= start.toNanos()) {
+          origin = System.nanoTime() - step.elapsedNanos();
+        }
         Replay.Step next = replay.next();
-        if (next == null
-            || stop.await(
-                realTime ? start + next.elapsedNanos() - System.nanoTime() : 0,
-                TimeUnit.NANOSECONDS)) {
+        if (next == null) {
+          return step.report();
+        }
+        long nanos =
+            realTime && origin != null ? origin + next.elapsedNanos() - System.nanoTime() : 0;
+        if (stop.await(nanos, TimeUnit.NANOSECONDS)) {
           return step.report();
         }
         step = next;

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.watch;
 
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
@@ -23,6 +24,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -69,11 +71,11 @@ public final class WatchCommand extends ProbeCommand {
 
   /** The options that make sense for many clusters. */
   private static final Set<String> OF_FLEETS =
-      Set.of("--fleet", "--interval", "--duration", "--format", "--no-color");
+      Set.of("--fleet", "--interval", "--duration", "--format", "--no-color", "--verbose");
 
   /** The options that make sense for a replay. */
   private static final Set<String> OF_REPLAYS =
-      Set.of("--replay", "--real-time", "--why", "--format", "--no-color");
+      Set.of("--replay", "--real-time", "--why", "--format", "--no-color", "--verbose");
 
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
 
@@ -97,8 +99,7 @@ public final class WatchCommand extends ProbeCommand {
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
-  @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
-  private boolean noColor;
+  @Mixin private final Display display = new Display();
 
   @Option(
       names = "--fleet",
@@ -151,10 +152,15 @@ public final class WatchCommand extends ProbeCommand {
       }
     }
     StopSignals.handle(stop::countDown, () -> {});
-    WatchOutput.Mode mode = realTime ? WatchOutput.Mode.LIVE : WatchOutput.Mode.LOG;
     try (WatchOutput output =
-        new WatchOutput(format.get(), mode, noColor, why, WatchRecord.nowhere())) {
-      return ExitStatus.of(TraceReplay.run(trace, realTime, output, stop).status());
+        new WatchOutput(format.get(), display.style(), why, WatchRecord.nowhere())) {
+      if (realTime) {
+        output.openScreen(String.valueOf(trace.getFileName()), stop::countDown);
+      }
+      WatchReport last =
+          new TraceReplay(trace.toString(), () -> Files.newInputStream(trace), Duration.ZERO)
+              .run(realTime, step -> output.show(step.report(), step.evaluation()), stop);
+      return ExitStatus.of(last.status());
     }
   }
 
@@ -174,7 +180,8 @@ public final class WatchCommand extends ProbeCommand {
     StopSignals.handle(stop::countDown, () -> {});
     try {
       FleetReport last =
-          new FleetWatch(clusters, round, !format.isText(), false, noColor).run(length, stop);
+          new FleetWatch(clusters, round, !format.isText(), false, display.style())
+              .run(length, stop);
       return ExitStatus.of(last.status());
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
@@ -199,9 +206,9 @@ public final class WatchCommand extends ProbeCommand {
                 LocalEndpoint.first(AccessOptions.uris(settings)),
                 interval,
                 true);
-        WatchOutput output =
-            new WatchOutput(format.get(), WatchOutput.Mode.LIVE, noColor, why, kept)) {
+        WatchOutput output = new WatchOutput(format.get(), display.style(), why, kept)) {
       AccessOptions.announce(settings);
+      output.openScreen("", stop::countDown);
       if (trace != null) {
         live.watch().traceTo(trace::add);
       }

@@ -2,59 +2,75 @@ package io.etcdprobe.cli.watch;
 
 import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.Screen;
+import io.etcdprobe.cli.common.StopSignals;
+import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchLine;
-import io.etcdprobe.export.text.watch.WatchScreen;
+import io.etcdprobe.export.text.watch.WatchText;
 import io.etcdprobe.export.text.watch.WhyText;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.fsync.posix.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where reports go. As text they are a table on a terminal, or lines with the changes in a pipe. In
- * any other format they are whole reports, one after the other.
+ * Prints the reports of a watch. Text goes to the live screen if one is open, and otherwise is a
+ * line for each change. Any other format prints whole reports, one after the other.
  */
 final class WatchOutput implements AutoCloseable {
 
-  /** When reports are printed. */
-  enum Mode {
-    /** As they come, on a screen that is redrawn if there is a terminal. */
-    LIVE,
-    /** As they come, line by line. */
-    LOG
-  }
-
   private final PrintStream out = System.out;
   private final Format format;
+  private final Style style;
   private final @Nullable WhyText why;
   private final WatchRecord record;
-  private final Style style;
-  private final @Nullable WatchScreen screen;
+  private @Nullable LiveScreen screen;
+  private String recording = "";
+  private WatchHistory history = WatchHistory.EMPTY;
   private @Nullable WatchReport before;
 
-  WatchOutput(Format format, Mode mode, boolean noColor, boolean why, WatchRecord record) {
+  WatchOutput(Format format, Style style, boolean why, WatchRecord record) {
     this.format = format;
+    this.style = style;
     this.why = why ? new WhyText() : null;
     this.record = record;
-    style = Screen.style(noColor);
-    boolean live =
-        format == Format.text && mode == Mode.LIVE && !why && Terminal.STDOUT.interactive();
-    screen =
-        live ? new WatchScreen(out, style, ZoneId.systemDefault(), Terminal.STDOUT::rows) : null;
+  }
+
+  /**
+   * Opens the live screen if the terminal and the options allow it, and returns whether it did.
+   *
+   * @param replayed describes the recording that is shown; empty for a live cluster
+   * @param stop called when the user quits or a signal arrives; must not block
+   */
+  boolean openScreen(String replayed, Runnable stop) throws IOException {
+    if (format != Format.text || why != null || !Screen.live()) {
+      return false;
+    }
+    recording = replayed;
+    screen = LiveScreen.open(style, stop);
+    StopSignals.handle(stop, screen::close);
+    return true;
+  }
+
+  /** Adds a report to the screen's history without showing it. */
+  void skip(WatchReport report) {
+    history = history.with(report);
   }
 
   /** Shows the latest report. */
   void show(WatchReport report, @Nullable Evaluation evaluation)
       throws IOException, ProbeException {
     record.take(report);
-    if (format == Format.text) {
-      showText(report);
+    if (screen != null) {
+      history = history.with(report);
+      screen.show(WatchText.view(report, history, recording, ZoneId.systemDefault()));
+    } else if (format == Format.text) {
+      WatchLine.changes(before, report).forEach(out::println);
     } else {
       format.print(report, style, out);
     }
@@ -62,20 +78,6 @@ final class WatchOutput implements AutoCloseable {
       why.ifChanged(evaluation).forEach(out::println);
     }
     before = report;
-    check();
-  }
-
-  private void showText(WatchReport report) {
-    if (screen != null) {
-      screen.show(report);
-    } else if (before == null) {
-      out.println(WatchLine.of(report));
-    } else {
-      WatchLine.changes(before, report).forEach(out::println);
-    }
-  }
-
-  private void check() throws ProbeException {
     if (out.checkError()) {
       throw new ProbeException("standard output is closed or full");
     }

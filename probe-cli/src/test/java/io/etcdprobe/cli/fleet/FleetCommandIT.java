@@ -69,9 +69,9 @@ class FleetCommandIT {
       Result once = watch.await();
       assertThat(once.out())
           .contains("3 clusters")
-          .containsPattern("one +(ok|warning|critical) +3/3");
-      assertThat(once.out()).containsPattern("typo +unknown .*fleet.yaml:4: typo.endpoint");
-      assertThat(once.out()).containsPattern("gone +(unknown|critical) +0/1");
+          .containsPattern("one +(OK|WARNING|CRITICAL) +3/3");
+      assertThat(once.out()).containsPattern("typo +UNKNOWN .*fleet.yaml:4: typo.endpoint");
+      assertThat(once.out()).containsPattern("gone +(UNKNOWN|CRITICAL) +0/1");
       assertThat(once.status()).isIn(2, 3);
 
       Files.writeString(file, "clusters: [}");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.Tmux;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -20,7 +21,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,7 +98,7 @@ class TopIT {
             "top", "--duration=500ms", "--prefix=/registry/leases/", "--endpoints=" + etcd.url());
 
     assertThat(result.out())
-        .startsWith(etcd.url() + ", ")
+        .startsWith("Most written: leases/kube-node-lease/node1 (100% of bytes)\n")
         .contains("leases/kube-node-lease/node1\n")
         .doesNotContain("configmaps");
   }
@@ -164,46 +164,34 @@ class TopIT {
     assertThat(result.err()).startsWith("etcd-probe: ").contains(reason);
   }
 
-  @Test
-  void shouldNotRepeatMoreThanOnceASecond() {
-    Result result = ProbeProcess.inside("top", "--live", "--duration=10ms");
-
-    assertThat(result.status()).isEqualTo(3);
-    assertThat(result.err()).contains("less than 1s");
-  }
-
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldPrintALineForEachCountUntilASignal(
+  void countsWritesOnEveryVersion(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path scratch) throws Exception {
     build.require();
     try (EtcdMember member = EtcdMember.launch(build, scratch)) {
       EtcdMember.awaitHealthy(member.url());
-      ProbeProcess top =
-          ProbeProcess.start(
-              scratch,
-              List.of(),
-              "top",
-              "--live",
-              "--duration=1s",
-              "--format=json",
-              "--endpoints=" + member.url());
-      try {
-        long deadline = System.nanoTime() + 60_000_000_000L;
-        while (top.printed().lines().filter(line -> line.contains("pods/shop/a")).count() < 2) {
-          assertThat(top.alive() && System.nanoTime() < deadline).as(top.said()).isTrue();
-          member.put("/registry/pods/shop/a", new byte[100]);
-          Thread.sleep(100); // the pace of the load
-        }
-      } finally {
-        top.signal("TERM");
+      CompletableFuture<Result> top =
+          CompletableFuture.supplyAsync(
+              () -> ProbeProcess.inside("top", "--duration=1s", "--endpoints=" + member.url()));
+      while (!top.isDone()) {
+        member.put("/registry/pods/shop/a", new byte[100]);
       }
-      Result result = top.await();
 
-      assertThat(result.status()).as(result.text()).isZero();
-      for (String line : result.out().lines().toList()) {
-        assertThat(MAPPER.readTree(line).at("/schema").asText()).isEqualTo("etcd-probe/top/v1");
-      }
+      assertThat(top.get().status()).as(top.get().text()).isZero();
+      assertThat(top.get().out()).startsWith("Most written: pods/shop/a ");
+    }
+  }
+
+  @Test
+  void showsALiveScreenOnATerminal(@TempDir Path scratch) throws Exception {
+    try (Tmux terminal = new Tmux(scratch, "top", "--endpoints=" + etcd.url())) {
+      assertThat(terminal.awaitText("WRITES/S").lines().findFirst().orElseThrow())
+          .startsWith("Most written: configmaps/kube-system/auth");
+
+      terminal.press("C-c");
+      assertThat(terminal.awaitText("exit status 0"))
+          .contains("configmaps/kube-system/auth", "restored");
     }
   }
 }

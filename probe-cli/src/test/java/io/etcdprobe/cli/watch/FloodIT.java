@@ -33,18 +33,21 @@ class FloodIT {
       EtcdMember.awaitHealthy(etcd.url());
       ProbeProcess watch =
           ProbeProcess.start(scratch, List.of(), "watch", "--endpoints", etcd.url());
-      watch.until("a first judgement", () -> watch.printed().contains(", leader m1"));
+      watch.until("a first judgement", () -> watch.printed().contains("Leader m1"));
 
       Thread writer = Thread.ofPlatform().daemon().start(() -> flood(etcd));
-      watch.until("the quota is reached", () -> watch.printed().contains(" alarm critical: "));
+      watch.until("the quota is reached", () -> watch.printed().contains("[alarm]"));
       writer.join();
       watch.signal("TERM");
       watch.await();
 
-      String first = line(watch, " began m1 quota warning: ");
-      String alarm = line(watch, " alarm critical: ");
-      assertThat(first).contains("will be full in ").contains(". Most written: " + KEY + ": ");
-      assertThat(alarm).contains("NOSPACE").contains(". Most written: " + KEY + ": ");
+      String first = line(watch, "[quota]");
+      String alarm = line(watch, "[alarm]");
+      assertThat(first)
+          .contains(" WARNING m1: ")
+          .contains("will be full in ")
+          .contains(". Most written: " + KEY + ": ");
+      assertThat(alarm).contains(" CRITICAL ", "NOSPACE").contains(". Most written: " + KEY + ": ");
       assertThat(Duration.between(time(first), time(alarm))).isGreaterThan(Duration.ofSeconds(15));
     }
   }

@@ -7,127 +7,271 @@ import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.member.ClientLoad;
+import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
-import java.io.PrintStream;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.export.text.screen.Frame;
+import io.etcdprobe.export.text.screen.View;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.DoubleFunction;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * Prints the written keys, the requests of each member, and the growth of each database. Names
- * stand at the end and are never cut, so that they can be copied.
- */
-public final class TopText {
+/** The result of {@code top} as text: the most written keys, then the load of each member. */
+public record TopText(TopReport report) implements View {
 
-  /** Methods shown per member. The JSON has all of them. */
+  /** Methods shown per member without {@code -v}. */
   private static final int METHODS = 3;
 
-  private TopText() {}
+  /** Keys shown in the summary without {@code -v}. */
+  private static final int KEYS = 6;
 
-  /** Prints the report. */
-  public static void print(TopReport report, PrintStream out) {
+  /** A page narrower than this has only the first two columns of the table of keys. */
+  private static final int NARROW = 64;
+
+  /** Returns a screen that says why the latest count failed. */
+  public static View failure(String reason, Instant time) {
+    return new View() {
+      @Override
+      public Frame frame(Style style) {
+        return Frame.of(
+            style,
+            page -> page.verdict(WatchStatus.UNKNOWN, reason),
+            page -> page.text("Trying again."),
+            time);
+      }
+
+      @Override
+      public String summary(Style style) {
+        return String.join("\n", frame(style).head()) + "\n";
+      }
+    };
+  }
+
+  @Override
+  public Frame frame(Style style) {
+    return Frame.of(style, this::head, page -> body(page, Integer.MAX_VALUE), report.time());
+  }
+
+  @Override
+  public String summary(Style style) {
+    StringBuilder out = new StringBuilder();
+    Page page = new Page(out, style);
+    head(page);
+    body(page, style.verbose() ? Integer.MAX_VALUE : KEYS);
+    return out.toString();
+  }
+
+  private void head(Page page) {
     KeyActivity keys = report.keys();
-    out.println(
-        "%s, %s: %s writes/s, %s deletes/s, %s"
+    answer(page);
+    page.indented(
+        0,
+        "Total: %s writes/s, %s deletes/s, %s (counted for %s at %s)"
             .formatted(
-                report.endpoint(),
-                LatencyText.of(keys.watchedNanos()),
-                LatencyText.significant(keys.putsPerSecond()),
-                LatencyText.significant(keys.deletesPerSecond()),
-                rate(keys.bytesPerSecond())));
-    printNotes(report, out);
-    if (!keys.groups().isEmpty()) {
-      out.println();
-      out.println(row("writes/s", "deletes/s", "mean size", "of bytes", "keys"));
+                rate(keys.putsPerSecond()),
+                rate(keys.deletesPerSecond()),
+                bytesPerSecond(keys.bytesPerSecond()),
+                keys.watchedNanos() < 950_000_000
+                    ? LatencyText.of(keys.watchedNanos())
+                    : LatencyText.span(Duration.ofSeconds(Math.round(keys.watchedNanos() / 1e9))),
+                host(report.endpoint())));
+  }
+
+  private void answer(Page page) {
+    KeyActivity keys = report.keys();
+    boolean byBytes = keys.bytesPerSecond() > 0;
+    KeyGroup largest = keys.largest(byBytes).orElse(null);
+    if (largest != null) {
+      String label = byBytes ? "Most written:" : "Most deleted:";
+      String name = " " + largest.name();
+      String share =
+          byBytes
+              ? " (" + percent(largest.bytesShare()) + " of bytes)"
+              : " (" + percent(largest.changesShare()) + " of deletes)";
+      boolean fits = TextWidth.of(label + name + share) <= page.style().width();
+      page.begun(page.style().heading(label), label.length(), fits ? name + share : name);
+    } else if (keys.droppedMessage()) {
+      page.heading("The count is incomplete");
+    } else if (keys.putsPerSecond() + keys.deletesPerSecond() == 0) {
+      page.heading("No keys were written");
+    } else {
+      page.heading("Writes are spread over many keys");
     }
-    for (KeyGroup group : keys.groups()) {
-      out.println(
-          row(
-              LatencyText.significant(group.putsPerSecond()),
-              LatencyText.significant(group.deletesPerSecond()),
-              group.putsPerSecond() > 0 ? Quantity.bytes(Math.round(group.meanBytes())) : "-",
-              Quantity.percent(group.bytesShare()),
-              OneLine.of(group.name())));
+  }
+
+  private void body(Page page, int limit) {
+    notes(page);
+    keys(page, limit);
+    List<String> endpoints =
+        Stream.concat(
+                report.members().stream().map(MemberLoad::endpoint),
+                report.databases().stream().map(DatabaseGrowth::endpoint))
+            .distinct()
+            .toList();
+    if (!endpoints.isEmpty()) {
+      page.blank();
     }
-    printLoad(report.members(), out);
-    if (!report.databases().isEmpty()) {
-      out.println();
-      out.println(row("in use", "quota", "growth", "full in", "database"));
+    endpoints.forEach(endpoint -> member(page, endpoint));
+  }
+
+  private void keys(Page page, int limit) {
+    List<KeyGroup> groups = report.keys().groups();
+    if (groups.isEmpty()) {
+      return;
     }
+    Style style = page.style();
+    String titles = numbers(style, "BYTES", "WRITES/S", "DELETES/S", "AVG SIZE");
+    page.blank();
+    page.heading(titles + "  KEY");
+    for (KeyGroup group : groups.subList(0, Math.min(limit, groups.size()))) {
+      String numbers =
+          numbers(
+              style,
+              percent(group.bytesShare()),
+              rate(group.putsPerSecond()),
+              rate(group.deletesPerSecond()),
+              group.putsPerSecond() > 0 ? Quantity.bytes(Math.round(group.meanBytes())) : "-");
+      String name = Page.printable(group.name());
+      page.beside(
+          numbers,
+          numbers.length(),
+          2,
+          style.verbose() ? name : TextWidth.shortened(name, style.width() - numbers.length() - 2));
+    }
+    if (groups.size() > limit) {
+      page.text("and " + (groups.size() - limit) + " more (-v shows all)");
+    }
+  }
+
+  private static String numbers(
+      Style style, String bytes, String writes, String deletes, String size) {
+    return String.format(Locale.ROOT, "%5s  %8s", bytes, writes)
+        + (style.width() < NARROW ? "" : String.format(Locale.ROOT, "  %9s  %8s", deletes, size));
+  }
+
+  private void member(Page page, String endpoint) {
+    List<String> facts = new ArrayList<>();
     for (DatabaseGrowth database : report.databases()) {
-      Long quota = database.quotaBytes();
-      Long left = database.untilQuotaNanos();
-      out.println(
-          row(
-              Quantity.bytes(database.inUseBytes()),
-              quota == null ? "none" : Quantity.bytes(quota),
-              rate(database.growthBytesPerSecond()),
-              left == null ? "-" : LatencyText.of(left),
-              database.endpoint()));
-    }
-  }
-
-  private static void printLoad(List<MemberLoad> members, PrintStream out) {
-    if (!members.isEmpty()) {
-      out.println();
-      out.println(row("CPUs", "sent", "received", "watchers", "member and its requests"));
-    }
-    for (MemberLoad member : members) {
-      ClientLoad load = member.load();
-      out.println(
-          row(
-              known(load.cpus(), cpus -> String.format(Locale.ROOT, "%.2f", cpus)),
-              known(load.sentBytesPerSecond(), TopText::rate),
-              known(load.receivedBytesPerSecond(), TopText::rate),
-              known(load.watchers(), watchers -> Long.toString(Math.round(watchers))),
-              member.endpoint()));
-      List<String> details = new ArrayList<>(load.busiestMethods(METHODS));
-      if (load.watchEventsPerSecond() > 0) {
-        details.add(LatencyText.significant(load.watchEventsPerSecond()) + " watch events/s");
+      if (database.endpoint().equals(endpoint)) {
+        facts.add(database(database));
       }
-      if (load.slowWatchers() > 0) {
-        details.add("watchers that are behind: " + Math.round(load.slowWatchers()));
+    }
+    List<String> traffic = new ArrayList<>();
+    for (MemberLoad member : report.members()) {
+      if (member.endpoint().equals(endpoint)) {
+        if (!Double.isNaN(member.load().cpus())) {
+          facts.add(String.format(Locale.ROOT, "%.2f CPUs", member.load().cpus()));
+        }
+        traffic.addAll(traffic(member.load(), page.style().verbose()));
       }
-      details.forEach(detail -> out.println(row("", "", "", "", "  " + detail)));
+    }
+    String name =
+        page.style()
+            .plain(TextWidth.shortened(Page.printable(host(endpoint)), page.style().width() - 1));
+    page.begun(page.style().heading(name), TextWidth.of(name), "  " + String.join(", ", facts));
+    if (!traffic.isEmpty()) {
+      page.indented(2, String.join(", ", traffic));
     }
   }
 
-  private static String known(double value, DoubleFunction<String> text) {
-    return Double.isNaN(value) ? "-" : text.apply(value);
+  private static String database(DatabaseGrowth database) {
+    Long quota = database.quotaBytes();
+    double growth = database.growthBytesPerSecond();
+    return "database "
+        + Quantity.bytes(database.inUseBytes())
+        + (quota == null ? "" : " of " + Quantity.bytes(quota))
+        + (Math.abs(growth) < 1
+            ? ""
+            : " (" + (growth < 0 ? "-" : "+") + bytesPerSecond(growth) + ")");
   }
 
-  /** Prints what the rates leave out. */
-  private static void printNotes(TopReport report, PrintStream out) {
+  private static List<String> traffic(ClientLoad load, boolean verbose) {
+    List<String> parts = new ArrayList<>();
+    // Authenticate comes first at any rate, because each call computes a bcrypt hash.
+    load.requestsPerSecond().entrySet().stream()
+        .sorted(
+            Comparator.comparing(
+                    (Map.Entry<String, Double> method) -> !method.getKey().equals("Authenticate"))
+                .thenComparingDouble(method -> -method.getValue()))
+        .limit(verbose ? Long.MAX_VALUE : METHODS)
+        .forEach(method -> parts.add(rate(method.getValue()) + " " + method.getKey() + "/s"));
+    if (load.sentBytesPerSecond() > 0) {
+      parts.add("sends " + bytesPerSecond(load.sentBytesPerSecond()));
+    }
+    if (verbose && load.receivedBytesPerSecond() > 0) {
+      parts.add("receives " + bytesPerSecond(load.receivedBytesPerSecond()));
+    }
+    if (load.watchers() > 0) {
+      parts.add(
+          Quantity.count(Math.round(load.watchers()), "watcher", "watchers")
+              + (load.slowWatchers() > 0
+                  ? " (" + Math.round(load.slowWatchers()) + " behind)"
+                  : ""));
+    }
+    if (verbose && load.watchEventsPerSecond() > 0) {
+      parts.add(rate(load.watchEventsPerSecond()) + " watch events/s");
+    }
+    return parts;
+  }
+
+  /** Writes the quota forecast, and what the rates leave out. */
+  private void notes(Page page) {
+    report.databases().stream()
+        .flatMap(database -> Stream.ofNullable(database.untilQuotaNanos()))
+        .min(Long::compare)
+        .ifPresent(nanos ->
+            page.verdict(
+                WatchStatus.WARNING,
+                "At this rate the database reaches its quota in " + LatencyText.of(nanos) + "."));
     if (report.keys().droppedMessage()) {
-      out.println(
-          "Note: these rates are too low. Counting stopped at a message too large to read.");
-      out.println("A bulk deletion can cause that. Run top again, or narrow it with --prefix.");
+      page.footer(
+          "Note",
+          "These rates are too low, because counting stopped at a message too large to read. A"
+              + " bulk deletion can cause that. Run top again, or narrow it with --prefix.");
     }
     RaftTraffic raft = report.raft();
     if (raft != null && raft.v2WritesPerSecond() > 0) {
-      out.println(
-          "Note: %s more writes/s go to the v2 store, whose keys top can't see."
-              .formatted(LatencyText.significant(raft.v2WritesPerSecond())));
+      page.footer(
+          "Note",
+          rate(raft.v2WritesPerSecond())
+              + " more writes/s go to the v2 store, whose keys top can't see.");
     }
     if (raft != null && raft.mostlyUnseenBy(report.keys())) {
-      out.println(
-          "Note: Raft commits %s entries/s, and most of them change no watched key."
-              .formatted(LatencyText.significant(raft.entriesPerSecond())));
-      out.println("They can be leases, logins, failed transactions or keys outside --prefix.");
+      page.footer(
+          "Note",
+          "Raft commits "
+              + rate(raft.entriesPerSecond())
+              + " entries/s, and most of them change no watched key. They can be leases, logins,"
+              + " failed transactions or keys outside --prefix.");
     }
   }
 
-  private static String rate(double bytesPerSecond) {
-    return (bytesPerSecond < 0 ? "-" : "")
-        + Quantity.bytes(Math.round(Math.abs(bytesPerSecond)))
-        + "/s";
+  private static String host(String endpoint) {
+    return endpoint.replaceFirst("^https?://", "");
   }
 
-  private static String row(String first, String second, String third, String fourth, String name) {
-    return String.format(
-        Locale.ROOT, "%8s  %9s  %10s  %8s  %s", first, second, third, fourth, name);
+  /** Returns a rate with one decimal below 10, and with none from there on. */
+  private static String rate(double perSecond) {
+    if (perSecond > 0 && perSecond < 0.05) {
+      return "<0.1";
+    }
+    return String.format(Locale.ROOT, perSecond < 9.95 ? "%.1f" : "%.0f", perSecond)
+        .replaceFirst("\\.0$", "");
+  }
+
+  private static String percent(double share) {
+    return share > 0 && share < 0.005 ? "<1%" : Math.round(100 * share) + "%";
+  }
+
+  private static String bytesPerSecond(double bytes) {
+    return Quantity.bytes(Math.round(Math.abs(bytes))) + "/s";
   }
 }

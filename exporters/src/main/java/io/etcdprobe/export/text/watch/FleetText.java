@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.attribution.host.UsageText;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
@@ -10,165 +11,155 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
+import io.etcdprobe.export.text.screen.Frame;
+import io.etcdprobe.export.text.screen.View;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * Many clusters as text: how many need action, and a line for each of these, worst first. Clusters
- * without findings follow as far as there is room.
- */
-public final class FleetText {
+/** Many clusters as text: the most urgent problem, its next step, and a row for each cluster. */
+public record FleetText(FleetReport report) implements View {
 
-  private static final DateTimeFormatter MOMENT =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssXXX", Locale.ROOT);
+  private static final String GAP = "  ";
+  private static final int STATUS_WIDTH = "CRITICAL".length();
+  private static final int UP_WIDTH = "10/10".length();
 
-  private static final int GAP = 2;
-  private static final int NARROWEST = 20;
-  private static final int STATUS_COLUMNS = "critical".length();
-  private static final int ANSWER_COLUMNS = "answer".length();
+  /** The summary fills up to this many rows with healthy clusters. */
+  private static final int SUMMARY_ROWS = 8;
 
-  private final FleetReport report;
-  private final Page page;
-  private final int nameColumns;
-
-  private FleetText(FleetReport report, Page page) {
-    this.report = report;
-    this.page = page;
-    this.nameColumns =
-        report.clusters().stream()
-            .mapToInt(cluster -> TextWidth.of(name(cluster)))
-            .reduce("cluster".length(), Math::max);
+  @Override
+  public Frame frame(Style style) {
+    int nameWidth = nameWidth(style);
+    return Frame.of(
+        style,
+        this::head,
+        page -> report.clusters().forEach(cluster -> row(page, cluster, nameWidth)),
+        report.time());
   }
 
-  /**
-   * Writes the report.
-   *
-   * @param zone the reader's time zone
-   * @param room most lines for clusters without findings
-   * @throws java.io.UncheckedIOException if {@code out} fails
-   */
-  public static void render(
-      FleetReport report, Style style, ZoneId zone, int room, Appendable out) {
-    new FleetText(report, new Page(out, style)).render(zone, room);
-  }
-
-  private void render(ZoneId zone, int room) {
-    String word = report.status().key().toUpperCase(Locale.ROOT);
-    page.begun(
-        page.style().status(report.status(), word),
-        word.length(),
-        " at " + MOMENT.format(report.time().atZone(zone)) + ": " + counts());
-    page.blank();
-    List<ClusterState> shown = new ArrayList<>();
-    int quiet = 0;
+  @Override
+  public String summary(Style style) {
+    StringBuilder out = new StringBuilder();
+    Page page = new Page(out, style);
+    head(page);
+    int nameWidth = nameWidth(style);
+    int rows = 0;
     for (ClusterState cluster : report.clusters()) {
-      boolean wrong = cluster.status() != WatchStatus.OK || !cluster.trouble().isEmpty();
-      if (wrong || quiet++ < room) {
-        shown.add(cluster);
+      boolean healthy = cluster.status() == WatchStatus.OK && cluster.trouble().isEmpty();
+      if (!healthy || rows < SUMMARY_ROWS || style.verbose()) {
+        row(page, cluster, nameWidth);
+        rows++;
       }
     }
-    if (!shown.isEmpty()) {
-      page.heading(
-          TextWidth.padded("cluster", nameColumns)
-              + cell("status", STATUS_COLUMNS)
-              + cell("answer", ANSWER_COLUMNS)
-              + (room() > 0 ? " ".repeat(GAP) + "what is wrong" : ""));
-      shown.forEach(this::row);
-    }
-    int rest = report.clusters().size() - shown.size();
+    int rest = report.clusters().size() - rows;
     if (rest > 0) {
-      page.text(
-          (shown.isEmpty() ? "" : "and ")
-              + Quantity.count(rest, "cluster", "clusters")
-              + " in which nothing is wrong");
+      page.text("and " + Quantity.count(rest, "more healthy cluster", "more healthy clusters"));
     }
+    return out.toString();
+  }
+
+  private void head(Page page) {
+    if (report.clusters().isEmpty()) {
+      page.verdict(report.status(), "No clusters are listed");
+      return;
+    }
+    ClusterState first = report.clusters().getFirst();
+    page.verdict(report.status(), reason(first));
+    page.indented(0, counts());
+    lead(first)
+        .ifPresent(finding -> {
+          page.blank();
+          page.footer("Impact", finding.impact());
+          page.footer("Next", finding.advice());
+        });
+    page.blank();
+    page.heading(
+        String.join(
+            GAP,
+            TextWidth.padded("CLUSTER", nameWidth(page.style())),
+            TextWidth.padded("STATUS", STATUS_WIDTH),
+            TextWidth.padded("UP", UP_WIDTH),
+            "PROBLEM"));
+  }
+
+  private String reason(ClusterState first) {
+    if (report.status() != WatchStatus.OK) {
+      return "Cluster " + first.name() + ", " + title(first);
+    }
+    int count = report.clusters().size();
+    return count == 1 ? first.name() + " is healthy" : "All " + count + " clusters are healthy";
   }
 
   private String counts() {
-    List<String> counts = new ArrayList<>();
-    for (WatchStatus status :
-        new WatchStatus[] {
-          WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK
-        }) {
-      int count = report.count(status);
-      if (count > 0) {
-        counts.add(count + " " + status.key());
-      }
-    }
     return Quantity.count(report.clusters().size(), "cluster", "clusters")
         + " with "
         + Quantity.count(report.members(), "member", "members")
-        + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
+        + ": "
+        + Stream.of(WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK)
+            .filter(status -> report.count(status) > 0)
+            .map(status -> report.count(status) + " " + status.name())
+            .collect(Collectors.joining(", "));
   }
 
-  private void row(ClusterState cluster) {
-    WatchReport known = cluster.report();
-    String status = cluster.status().key();
-    String begin =
-        TextWidth.padded(name(cluster), nameColumns)
-            + " ".repeat(GAP)
-            + page.style().status(cluster.status(), status)
-            + " ".repeat(STATUS_COLUMNS - status.length())
-            + right(known == null ? "-" : known.answering() + "/" + known.known(), ANSWER_COLUMNS);
-    int left = room();
-    String wrong = Page.printable(wrong(cluster));
-    if (left > 0) {
-      page.raw((begin + " ".repeat(GAP) + page.style().plain(cut(wrong, left))).stripTrailing());
-    } else {
-      page.raw(begin);
-      if (!wrong.isEmpty()) {
-        page.indented(GAP, wrong);
-      }
+  private static void row(Page page, ClusterState cluster, int nameWidth) {
+    Style style = page.style();
+    WatchReport latest = cluster.report();
+    String status = cluster.status().name();
+    int room = style.width() - nameWidth - STATUS_WIDTH - UP_WIDTH - 3 * GAP.length();
+    String problem = problem(cluster);
+    page.raw(
+        String.join(
+                GAP,
+                TextWidth.padded(name(cluster, style), nameWidth),
+                style.status(cluster.status(), status) + " ".repeat(STATUS_WIDTH - status.length()),
+                TextWidth.padded(
+                    latest == null ? "-" : latest.answering() + "/" + latest.known(), UP_WIDTH),
+                style.plain(TextWidth.cut(style.plain(Page.printable(problem)), room)))
+            .stripTrailing());
+    if (style.verbose()) {
+      lead(cluster).ifPresent(finding -> page.indented(GAP.length(), finding.text()));
     }
-    if (cluster.worst().isPresent() && !cluster.trouble().isEmpty()) {
-      page.indented(GAP, cluster.trouble());
+    // The user has to fix this, so it is never cut.
+    if (!cluster.trouble().isEmpty()
+        && (!problem.equals(cluster.trouble()) || TextWidth.of(problem) > room)) {
+      page.indented(GAP.length(), cluster.trouble());
     }
   }
 
-  /** The columns for the finding beside the figures; 0 if it has a separate line. */
-  private int room() {
-    int figures = nameColumns + STATUS_COLUMNS + ANSWER_COLUMNS + 3 * GAP;
-    int left = page.style().width() - figures;
-    return left >= NARROWEST ? left : 0;
-  }
-
-  private static String wrong(ClusterState cluster) {
-    Finding worst = cluster.worst().orElse(null);
-    if (worst != null) {
-      // A row has little room: what disturbs the member comes before the figures.
-      String users = UsageText.of(worst.text());
-      return worst.member()
-          + ": "
-          + worst.cause().text()
-          + (users.isEmpty() ? ": " + worst.text() : ", while " + users);
+  private static String problem(ClusterState cluster) {
+    Finding lead = lead(cluster).orElse(null);
+    if (lead != null) {
+      // A row has little room, so the process that disturbs the member comes before the numbers.
+      String users = UsageText.of(lead.text());
+      return Headline.title(lead) + (users.isEmpty() ? " - " + lead.text() : ", while " + users);
     }
     if (!cluster.trouble().isEmpty()) {
       return cluster.trouble();
     }
-    return cluster.report() == null
-        ? "not judged yet"
-        : cluster.status() == WatchStatus.UNKNOWN ? cluster.report().whyUnknown() : "";
+    return cluster.status() == WatchStatus.OK ? "" : title(cluster);
   }
 
-  private static String cut(String text, int columns) {
-    return TextWidth.of(text) <= columns
-        ? text
-        : text.substring(0, TextWidth.fitting(text, columns - 1)).stripTrailing() + "…";
+  private static String title(ClusterState cluster) {
+    WatchReport latest = cluster.report();
+    if (latest == null) {
+      return cluster.trouble().isEmpty() ? "not checked yet" : "can't be checked";
+    }
+    return Headline.of(latest).finding().isEmpty() && latest.status() == WatchStatus.UNKNOWN
+        ? latest.whyUnknown()
+        : Headline.of(latest).title();
   }
 
-  private String name(ClusterState cluster) {
-    return page.style()
-        .plain(TextWidth.shortened(Page.printable(cluster.name()), page.style().width() / 3));
+  private static Optional<Finding> lead(ClusterState cluster) {
+    return Optional.ofNullable(cluster.report()).flatMap(latest -> Headline.of(latest).finding());
   }
 
-  private static String cell(String text, int columns) {
-    return " ".repeat(GAP) + TextWidth.padded(text, columns);
+  private int nameWidth(Style style) {
+    return report.clusters().stream()
+        .mapToInt(cluster -> TextWidth.of(name(cluster, style)))
+        .reduce("CLUSTER".length(), Math::max);
   }
 
-  private static String right(String text, int columns) {
-    return " ".repeat(GAP + Math.max(0, columns - text.length())) + text;
+  private static String name(ClusterState cluster, Style style) {
+    return style.plain(TextWidth.shortened(Page.printable(cluster.name()), style.width() / 4));
   }
 }

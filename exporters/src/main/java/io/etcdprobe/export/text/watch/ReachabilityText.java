@@ -44,15 +44,15 @@ public final class ReachabilityText {
   }
 
   /**
-   * {@code H = 100 ms and E = 1 s are assumed}, with what to do about it; empty if the timing of
-   * every member that answers is known.
+   * Returns sentences, without the final period, that name the assumed timing and say what to do.
+   * Empty if the timing of every responding member is known.
    */
   public static String assumption(WatchReport report) {
     for (MemberReport member : report.members()) {
       MemberTiming timing = member.timing();
       if (member.reachable() && timing != null && timing.assumed()) {
-        return ("H = %s and E = %s are assumed, as the members' timing is unknown: give"
-                + " heartbeat-interval and election-timeout")
+        return ("Assuming a %s heartbeat interval and a %s election timeout. If etcd uses other"
+                + " values, set --heartbeat-interval and --election-timeout")
             .formatted(
                 LatencyText.of(timing.timing().heartbeatNanos()),
                 LatencyText.of(timing.timing().election().toNanos()));

@@ -3,29 +3,56 @@ package io.etcdprobe.export.text.watch;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchReport.Cluster;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.Style;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Watch reports for logs: a line for each report, or a line for each change. Each line begins with
- * the time in UTC. Its keys are those of the JSON, so that grep finds them.
+ * Watch reports as log lines, one for each change: the time in UTC, a label and plain sentences. A
+ * line about a finding ends with the key of its cause in brackets, as in JSON and metrics.
  */
 public final class WatchLine {
 
+  private static final String INFO = "INFO";
+
+  /**
+   * One change between two reports.
+   *
+   * @param label a status word, INFO or ENDED
+   * @param title a few words without a period
+   * @param rest what follows the title in a log line
+   * @param notable whether the live screen lists it
+   */
+  record Change(String label, String title, String rest, boolean notable) {
+
+    private static Change info(String title) {
+      return new Change(INFO, title, ".", true);
+    }
+
+    String paintedLabel(Style style) {
+      return switch (label) {
+        case INFO -> style.severity(Severity.INFO, label);
+        case "ENDED" -> style.status(WatchStatus.OK, label);
+        default -> style.status(WatchStatus.valueOf(label), label);
+      };
+    }
+  }
+
   private WatchLine() {}
 
-  /** The same line of one of many clusters: its name follows the time. */
+  /** Returns a line of one of many clusters, with the cluster's name after the time. */
   public static String of(String cluster, String line) {
     int blank = line.indexOf(' ');
     return line.substring(0, blank + 1)
@@ -34,112 +61,108 @@ public final class WatchLine {
         + line.substring(blank + 1);
   }
 
-  /** {@code 2026-01-02T03:04:05Z critical, leader m1: m2 disk-stall critical, m3 quota warning}. */
-  public static String of(WatchReport report) {
-    String findings =
-        report.findings().stream()
-            .map(finding ->
-                finding.member() + " " + finding.cause().key() + " " + finding.severity().key())
-            .collect(Collectors.joining(", "));
-    String leader = report.cluster().leader();
-    return line(
-        report,
-        report.status().key()
-            + ", "
-            + (leader.isEmpty() ? "no leader" : "leader " + leader)
-            + unwatched(report)
-            + ReachabilityText.disks(report)
-            + (ReachabilityText.assumption(report).isEmpty() ? "" : ", timing assumed")
-            + (findings.isEmpty() ? "" : ": " + findings));
-  }
-
-  private static String unwatched(WatchReport report) {
-    return report.unwatched().isEmpty()
-        ? ""
-        : ", not watched "
-            + report.unwatched().stream()
-                .map(UnwatchedMember::name)
-                .collect(Collectors.joining(", "));
-  }
-
   /**
-   * The changes, one line each: the leader, members, and findings that began, became worse or
-   * better, ended, or have contributors now. Empty if nothing has changed.
+   * Returns a line for each change, or an empty list if nothing changed.
+   *
+   * @param before null for the first report, whose lines are the verdict and all findings
    */
-  public static List<String> changes(WatchReport before, WatchReport after) {
-    List<String> changes = new ArrayList<>();
-    sight(before, after, changes);
-    leader(before, after, changes);
+  public static List<String> changes(@Nullable WatchReport before, WatchReport after) {
+    return (before == null ? first(after) : between(before, after))
+        .stream()
+            .map(change ->
+                after.time().truncatedTo(ChronoUnit.SECONDS)
+                    + " "
+                    + Page.printable(change.label() + " " + change.title() + change.rest()))
+            .toList();
+  }
+
+  private static List<Change> first(WatchReport report) {
+    List<Change> changes = new ArrayList<>(List.of(verdict(report)));
+    FindingEvent.between(null, report, null).forEach(event -> changes.add(finding(event)));
+    return changes;
+  }
+
+  static List<Change> between(WatchReport before, WatchReport after) {
+    List<Change> changes = new ArrayList<>();
+    FindingEvent.between(before, after, null).forEach(event -> changes.add(finding(event)));
+    leader(before.cluster(), after.cluster(), changes);
     members(before, after, changes);
     unwatched(before, after, changes);
-    long moves = after.cluster().leaderMoves() - before.cluster().leaderMoves();
-    if (moves > 0) {
-      changes.add(
-          Quantity.count(
-              moves, "leader change was a planned move", "leader changes were planned moves"));
+    // A change to WARNING or CRITICAL already has its finding's line, unless nothing was visible.
+    if (after.status() != before.status()
+        && (before.status() == WatchStatus.UNKNOWN
+            || after.status() == WatchStatus.UNKNOWN
+            || after.status() == WatchStatus.OK)) {
+      changes.add(verdict(after));
     }
-    FindingEvent.between(before, after, null).forEach(event -> changes.add(change(event)));
-    return changes.stream().map(change -> line(after, change)).toList();
+    return changes;
   }
 
-  private static void sight(WatchReport before, WatchReport after, List<String> changes) {
-    boolean was = before.status() == WatchStatus.UNKNOWN;
-    boolean is = after.status() == WatchStatus.UNKNOWN;
-    if (is && !was) {
-      changes.add("unknown: " + after.whyUnknown());
-    } else if (was && !is) {
-      changes.add(after.status().key() + ": members answer again");
-    }
+  private static Change verdict(WatchReport report) {
+    StringBuilder rest = new StringBuilder(". " + WatchText.overview(report) + ".");
+    WatchText.gaps(report).forEach(gap -> rest.append(' ').append(gap));
+    return new Change(report.status().name(), Headline.of(report).title(), rest.toString(), true);
   }
 
-  private static void leader(WatchReport before, WatchReport after, List<String> changes) {
-    Cluster now = after.cluster();
-    String last = before.cluster().leader();
-    String was = last.isEmpty() ? "none" : last;
-    long times = now.leaderChanges() - before.cluster().leaderChanges();
-    if (!now.leader().equals(last)) {
+  private static void leader(
+      WatchReport.Cluster before, WatchReport.Cluster after, List<Change> changes) {
+    String was = before.leader().isEmpty() ? "" : "was " + before.leader() + ", ";
+    String detail = " (" + was + "term " + after.term() + ")";
+    long times = after.leaderChanges() - before.leaderChanges();
+    if (!after.leader().equals(before.leader())) {
       changes.add(
-          "%s, was %s, term %s"
-              .formatted(
-                  now.leader().isEmpty() ? "no leader" : "leader " + now.leader(),
-                  was,
-                  now.term()));
+          Change.info(
+              (after.leader().isEmpty() ? "No known leader" : after.leader() + " is now the leader")
+                  + detail));
     } else if (times > 0) {
       changes.add(
-          "leader %s after %s, term %s"
-              .formatted(was, Quantity.count(times, "change", "changes"), now.term()));
+          Change.info(
+              "%s after %s (term %d)"
+                  .formatted(
+                      after.leader().isEmpty()
+                          ? "No known leader"
+                          : after.leader() + " is the leader again",
+                      Quantity.count(times, "leader change", "leader changes"),
+                      after.term())));
+    }
+    long moves = after.leaderMoves() - before.leaderMoves();
+    if (moves > 0) {
+      changes.add(
+          Change.info(
+              Quantity.count(
+                  moves, "leader change was a planned move", "leader changes were planned moves")));
     }
   }
 
-  private static void members(WatchReport before, WatchReport after, List<String> changes) {
+  private static void members(WatchReport before, WatchReport after, List<Change> changes) {
     for (MemberReport member : after.members()) {
       if (before.members().stream().noneMatch(other -> same(member, other))) {
-        changes.add("member " + member.name() + " came, " + member.endpoint());
+        changes.add(Change.info("Now watching " + member.name() + " at " + member.endpoint()));
       }
     }
     for (MemberReport member : before.members()) {
       if (after.members().stream().noneMatch(other -> same(member, other))) {
-        changes.add("member " + member.name() + " went, " + member.endpoint());
+        changes.add(
+            Change.info("No longer watching " + member.name() + " at " + member.endpoint()));
       }
     }
   }
 
-  private static void unwatched(WatchReport before, WatchReport after, List<String> changes) {
-    for (UnwatchedMember missing : after.unwatched()) {
-      if (!before.unwatched().contains(missing)) {
-        changes.add("not watched " + missing.name() + ": " + missing.reason());
+  private static void unwatched(WatchReport before, WatchReport after, List<Change> changes) {
+    for (UnwatchedMember member : after.unwatched()) {
+      if (!before.unwatched().contains(member)) {
+        changes.add(Change.info(member.name() + " is not watched: " + member.reason()));
       }
     }
-    for (UnwatchedMember missing : before.unwatched()) {
-      if (after.unwatched().stream().noneMatch(other -> other.name().equals(missing.name()))) {
-        changes.add("no longer unwatched " + missing.name());
+    for (UnwatchedMember member : before.unwatched()) {
+      if (after.unwatched().stream().noneMatch(other -> other.name().equals(member.name()))
+          && after.members().stream().noneMatch(other -> other.name().equals(member.name()))) {
+        changes.add(Change.info(member.name() + " is no longer listed"));
       }
     }
   }
 
-  /**
-   * Compares identifiers. A member that has not answered yet has none; then address or name count.
-   */
+  /** Compares IDs, or addresses and names for a member that has not responded yet. */
   private static boolean same(MemberReport one, MemberReport other) {
     if (one.id().isEmpty() || other.id().isEmpty()) {
       return one.endpoint().equals(other.endpoint()) || one.name().equals(other.name());
@@ -147,26 +170,39 @@ public final class WatchLine {
     return one.id().equals(other.id());
   }
 
-  private static String change(FindingEvent event) {
+  private static Change finding(FindingEvent event) {
     Finding finding = event.finding();
-    String what = finding.member() + " " + finding.cause().key();
-    String severity = finding.severity().key();
-    String now = event.event().key() + " " + what + " " + severity + ": " + finding.text();
-    String impact =
-        finding.impact().isEmpty() ? "" : "; impact: " + finding.impact().replaceFirst("\\.$", "");
+    String label = finding.severity().name();
+    String title = Headline.title(finding);
+    String text = " - " + finding.text() + ".";
+    String impact = sentence("Impact", finding.impact());
+    String key = " [" + finding.cause().key() + "]";
+    boolean notable = finding.severity() != Severity.INFO;
     return switch (event.event()) {
       case BEGAN ->
-          now + impact + (finding.advice().isEmpty() ? "" : "; advice: " + finding.advice());
+          new Change(
+              label, title, text + impact + sentence("Next", finding.advice()) + key, notable);
       case WORSE, BETTER ->
-          now + " (was " + Objects.requireNonNull(event.severityBefore()).key() + ")" + impact;
-      case ATTRIBUTED -> now;
+          new Change(
+              label,
+              title + " (was " + Objects.requireNonNull(event.severityBefore()).key() + ")",
+              text + impact + key,
+              true);
+      case ATTRIBUTED -> new Change(label, title + " (update)", text + key, false);
       case ENDED ->
-          "ended %s, was %s, after %s"
-              .formatted(what, severity, LatencyText.span(Duration.ofNanos(event.durationNanos())));
+          new Change(
+              "ENDED",
+              "%s (was %s, lasted %s)"
+                  .formatted(
+                      title,
+                      finding.severity().key(),
+                      LatencyText.span(Duration.ofNanos(event.durationNanos()))),
+              "." + key,
+              notable);
     };
   }
 
-  private static String line(WatchReport report, String text) {
-    return report.time().truncatedTo(ChronoUnit.SECONDS) + " " + Page.printable(text);
+  private static String sentence(String label, String text) {
+    return text.isEmpty() ? "" : " " + label + ": " + text;
   }
 }

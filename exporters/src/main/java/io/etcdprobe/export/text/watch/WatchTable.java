@@ -1,6 +1,8 @@
 package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
@@ -8,232 +10,222 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members, one per row, with as many columns as fit on the page. With a local member, the
- * others have a column for the path to them. Below a row are remarks and the reasons for missing
- * figures. A member that does not answer has the reason in place of figures.
+ * The members, one per row and sorted by name. Which columns appear depends only on the page's
+ * width, so the table stays still while its values change.
  */
 final class WatchTable {
 
-  private record Column(String title, boolean number, Function<MemberReport, String> figure) {}
+  /** A value, and its severity if it is bad. */
+  private record Cell(String text, @Nullable Severity severity) {}
 
-  private static final String UNKNOWN = "-";
-  private static final int GAP = 2;
-  private static final int WORD_COLUMNS = 12;
+  /** A column of fixed width that appears on pages of at least {@code minimumPage} columns. */
+  private record Column(
+      String title, int width, int minimumPage, Function<MemberReport, Cell> cell) {}
 
-  /** The columns after the name, in the order in which they are shown. */
-  private static final List<Column> ALL =
-      List.of(
-          new Column("role", false, member -> word(member.role())),
-          new Column("version", false, member -> word(member.version())),
-          latency("put", "put"),
-          latency("read", "linearizable-read"),
-          latency("fsync p99", "fsync-p99"),
-          new Column("db/quota", true, WatchTable::database));
+  private static final Cell UNKNOWN = new Cell("-", null);
+  private static final String GAP = "  ";
+  private static final int ROLE_WIDTH = "unreachable".length();
 
-  private static final String ROUND_TRIP = "round trip";
+  /** The sparkline's scale is logarithmic and the same for all members: 2ms to 2s. */
+  private static final double LOWEST_NANOS = 2e6;
 
-  /** Columns that are left out on a narrow page, the first of them first. */
-  private static final List<String> DISPENSABLE =
-      List.of("version", "read", "db/quota", "put", "role", ROUND_TRIP);
-
-  /** Smallest loss with a remark. */
-  private static final double LEAST_LOSS = 0.001;
+  private static final double HIGHEST_NANOS = 2e9;
+  private static final Set<Cause> DISK = Set.of(Cause.DISK_STALL, Cause.DISK_SLOW);
+  private static final Set<Cause> NETWORK =
+      Set.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS, Cause.NETWORK_MTU, Cause.NETWORK_PARTITION);
 
   private final WatchReport report;
   private final Page page;
-  private final List<MemberReport> answering;
-  private final Map<String, PeersReport.Peer> paths;
-  private final int nameColumns;
+  private final Style style;
+  private final int nameWidth;
   private final List<Column> columns;
 
   WatchTable(WatchReport report, Page page) {
     this.report = report;
     this.page = page;
-    this.answering = report.members().stream().filter(MemberReport::reachable).toList();
-    this.paths = paths(report.peers());
-    this.nameColumns =
+    this.style = page.style();
+    this.nameWidth =
         report.members().stream()
             .mapToInt(member -> TextWidth.of(name(member)))
-            .reduce("member".length(), Math::max);
-    this.columns = fitting();
+            .reduce("MEMBER".length(), Math::max);
+    this.columns =
+        List.of(
+                new Column("WRITE", 6, 0, member -> request(member, "put")),
+                new Column("READ", 6, 80, member -> request(member, "linearizable-read")),
+                new Column("FSYNC P99", 9, 56, this::fsync),
+                new Column("DB SIZE", 11, 72, this::database),
+                new Column("PEER RTT", 8, 100, this::roundTrip),
+                new Column("VERSION", 7, 112, member -> word(member.version())))
+            .stream()
+            .filter(column -> style.width() >= column.minimumPage())
+            .toList();
   }
 
-  private static Map<String, PeersReport.Peer> paths(@Nullable PeersReport known) {
-    return known == null
-        ? Map.of()
-        : known.paths().stream()
-            .collect(Collectors.toMap(PeersReport.Peer::name, peer -> peer, (one, same) -> one));
-  }
-
-  void render() {
+  /** Writes the table, with sparklines if there is a history. */
+  void render(@Nullable WatchHistory history) {
     if (report.members().isEmpty()) {
       return;
     }
-    StringBuilder titles = new StringBuilder(TextWidth.padded("member", nameColumns));
-    if (!answering.isEmpty()) {
-      for (Column column : columns) {
-        titles.append(cell(column, column.title));
-      }
+    StringBuilder titles = new StringBuilder(TextWidth.padded("MEMBER", nameWidth));
+    titles.append(GAP).append(TextWidth.padded("ROLE", ROLE_WIDTH));
+    columns.forEach(column -> titles.append(cell(new Cell(column.title(), null), column.width())));
+    int samples = style.width() - titles.length() - GAP.length();
+    if (history != null) {
+      titles
+          .append(GAP)
+          .append(samples >= "LATENCY HISTORY".length() ? "LATENCY HISTORY" : "HISTORY");
     }
-    page.heading(titles.toString().stripTrailing());
-    for (MemberReport member : report.members()) {
-      if (member.reachable()) {
-        row(member);
-      } else {
-        beside(member, "unreachable" + why(member));
-      }
+    page.heading(titles.toString());
+    for (MemberReport member : sorted(report)) {
+      String sparkline = history == null ? "" : GAP + sparkline(member, history, samples);
+      page.raw((row(member) + sparkline).stripTrailing());
     }
-    page.blank();
   }
 
-  private void row(MemberReport member) {
-    StringBuilder row = new StringBuilder(painted(member));
+  static List<MemberReport> sorted(WatchReport report) {
+    return report.members().stream().sorted(Comparator.comparing(MemberReport::name)).toList();
+  }
+
+  private String row(MemberReport member) {
+    Cell name = new Cell(name(member), severity(member, _ -> true));
+    StringBuilder row = new StringBuilder(left(name, nameWidth));
+    row.append(GAP).append(left(role(member), ROLE_WIDTH));
     for (Column column : columns) {
-      row.append(cell(column, figure(column, member)));
+      row.append(cell(member.reachable() ? column.cell().apply(member) : UNKNOWN, column.width()));
     }
-    page.raw(row.toString().stripTrailing());
-    List<String> remarks = new ArrayList<>();
-    if (member.note() != null && !member.note().isEmpty()) {
-      remarks.add(member.note());
-    }
-    if (!member.troubles().isEmpty()) {
-      remarks.add(troubles(member));
-    }
-    PeersReport.Peer path = paths.get(member.name());
-    if (path != null) {
-      remarks.addAll(remarks(path));
-    }
-    if (!remarks.isEmpty()) {
-      page.indented(nameColumns + GAP, String.join("; ", remarks));
-    }
+    return row.toString();
   }
 
-  /** Remarks on a path since the start of the watch. */
-  private static List<String> remarks(PeersReport.Peer path) {
-    List<String> remarks = new ArrayList<>();
-    if (path.resentSegments() > LEAST_LOSS * path.sentSegments()) {
-      remarks.add(
-          "%s of %s lost"
-              .formatted(
-                  path.resentSegments(),
-                  Quantity.count(path.sentSegments(), "segment", "segments")));
-    }
-    if (path.silencesOverTwoHeartbeats() > 0) {
-      remarks.add(
-          Quantity.count(path.silencesOverTwoHeartbeats(), "silence", "silences")
-              + " over two heartbeat intervals"
-              + (path.silencesOverElection() == 0
-                  ? ""
-                  : ", " + path.silencesOverElection() + " of them over the election timeout"));
-    }
-    return remarks;
+  private String left(Cell cell, int width) {
+    String text = fitted(cell, width);
+    return paint(cell.severity(), text) + " ".repeat(width - TextWidth.of(text));
   }
 
-  private void beside(MemberReport member, String text) {
-    page.beside(painted(member), nameColumns, GAP, text);
+  private String cell(Cell cell, int width) {
+    String text = fitted(cell, width);
+    return GAP + " ".repeat(width - TextWidth.of(text)) + paint(cell.severity(), text);
   }
 
-  private static String why(MemberReport member) {
-    String why = member.troubles().isEmpty() ? "" : ": " + troubles(member);
-    return why + (member.note() == null || member.note().isEmpty() ? "" : "; " + member.note());
+  private String fitted(Cell cell, int width) {
+    return style.plain(TextWidth.cut(style.plain(Page.printable(cell.text())), width));
   }
 
-  /** Lists sources that failed with the same text together. */
-  private static String troubles(MemberReport member) {
-    Map<String, TreeSet<String>> sources = new TreeMap<>();
-    member
-        .troubles()
-        .forEach(
-            (source, text) -> sources.computeIfAbsent(text, absent -> new TreeSet<>()).add(source));
-    return sources.entrySet().stream()
-        .map(same -> "no " + String.join(", ", same.getValue()) + ": " + same.getKey())
-        .collect(Collectors.joining("; "));
-  }
-
-  private List<Column> fitting() {
-    List<Column> fitting = new ArrayList<>(ALL);
-    if (answering.stream().anyMatch(member -> !roundTrip(member).equals(UNKNOWN))) {
-      fitting.add(ALL.size() - 1, new Column(ROUND_TRIP, true, this::roundTrip));
-    }
-    for (String dispensable : DISPENSABLE) {
-      if (nameColumns + fitting.stream().mapToInt(this::width).sum() <= page.style().width()) {
-        break;
-      }
-      fitting = fitting.stream().filter(column -> !column.title.equals(dispensable)).toList();
-    }
-    return fitting;
-  }
-
-  private String roundTrip(MemberReport member) {
-    PeersReport.Peer path = paths.get(member.name());
-    Long nanos = path == null ? null : path.roundTripNanos();
-    return nanos == null ? UNKNOWN : LatencyText.of(nanos);
-  }
-
-  private int width(Column column) {
-    return GAP
-        + answering.stream()
-            .mapToInt(member -> TextWidth.of(figure(column, member)))
-            .reduce(column.title.length(), Math::max);
-  }
-
-  private String figure(Column column, MemberReport member) {
-    return page.style().plain(column.figure.apply(member));
-  }
-
-  private String cell(Column column, String text) {
-    String room = " ".repeat(width(column) - GAP - TextWidth.of(text));
-    return " ".repeat(GAP) + (column.number ? room + text : text + room);
-  }
-
-  /** The name in its column, in the colour of the worst finding about the member. */
-  private String painted(MemberReport member) {
-    @Nullable Severity worst =
-        report.findings().stream()
-            .filter(finding -> finding.member().equals(member.name()))
-            .map(Finding::severity)
-            .max(Severity::compareTo)
-            .orElse(null);
-    String name = name(member);
-    String room = " ".repeat(nameColumns - TextWidth.of(name));
-    return (worst == null ? name : page.style().severity(worst, name)) + room;
+  private String paint(@Nullable Severity severity, String text) {
+    return severity == null ? text : style.severity(severity, text);
   }
 
   private String name(MemberReport member) {
-    return page.style()
-        .plain(TextWidth.shortened(Page.printable(member.name()), page.style().width() / 3));
+    // A member that has never responded is named by its URL.
+    String name = Page.printable(member.name()).replaceFirst("^https?://", "");
+    return style.plain(TextWidth.shortened(name, style.width() / 5));
   }
 
-  private static Column latency(String title, String source) {
-    return new Column(
-        title,
-        true,
-        member -> {
-          Long nanos = member.latency().get(source);
-          return nanos == null ? UNKNOWN : LatencyText.of(nanos);
-        });
+  private static Cell role(MemberReport member) {
+    if (member.reachable()) {
+      return word(member.role());
+    }
+    return member.troubles().isEmpty()
+        ? new Cell("connecting", null)
+        : new Cell("unreachable", Severity.CRITICAL);
   }
 
-  private static String word(String text) {
-    return text.isEmpty() ? UNKNOWN : TextWidth.shortened(Page.printable(text), WORD_COLUMNS);
+  private static Cell word(String text) {
+    return text.isEmpty() ? UNKNOWN : new Cell(text, null);
   }
 
-  private static String database(MemberReport member) {
+  private static Cell request(MemberReport member, String source) {
+    if (member.troubles().containsKey(source)) {
+      return new Cell("failed", Severity.CRITICAL);
+    }
+    Long nanos = member.latency().get(source);
+    return nanos == null ? UNKNOWN : new Cell(LatencyText.of(nanos), slowness(member, nanos));
+  }
+
+  /** Rates a request against the member's heartbeat interval and election timeout. */
+  private static @Nullable Severity slowness(MemberReport member, long nanos) {
+    ElectionTiming timing =
+        member.timing() == null ? ElectionTiming.DEFAULT : member.timing().timing();
+    if (nanos >= timing.election().toNanos()) {
+      return Severity.CRITICAL;
+    }
+    return nanos >= timing.heartbeatNanos() ? Severity.WARNING : null;
+  }
+
+  /** The p99 covers a longer time than a finding and misses single stalls, so a finding wins. */
+  private Cell fsync(MemberReport member) {
+    Optional<Finding> found = worst(member, DISK::contains);
+    if (found.isPresent()) {
+      return new Cell(
+          found.get().cause() == Cause.DISK_STALL ? "stalls" : "slow", found.get().severity());
+    }
+    Long nanos = member.latency().get(MemberReport.DISK);
+    return nanos == null ? UNKNOWN : new Cell(LatencyText.of(nanos), null);
+  }
+
+  private Cell database(MemberReport member) {
     if (member.dbBytes() == 0) {
       return UNKNOWN;
     }
-    String size = Quantity.bytes(member.dbBytes());
-    return member.quotaBytes() == 0 ? size : size + "/" + Quantity.bytes(member.quotaBytes());
+    String used =
+        member.quotaBytes() == 0
+            ? ""
+            : TextWidth.aligned(
+                Math.round(100.0 * member.dbBytes() / member.quotaBytes()) + "%", 4);
+    return new Cell(
+        Quantity.bytes(member.dbBytes()) + used, severity(member, cause -> cause == Cause.QUOTA));
+  }
+
+  private Cell roundTrip(MemberReport member) {
+    return path(report, member)
+        .flatMap(path -> Optional.ofNullable(path.roundTripNanos()))
+        .map(nanos -> new Cell(LatencyText.of(nanos), severity(member, NETWORK::contains)))
+        .orElse(UNKNOWN);
+  }
+
+  /** Returns the link from the member on this machine to another member, if it is measured. */
+  static Optional<PeersReport.Peer> path(WatchReport report, MemberReport member) {
+    return Optional.ofNullable(report.peers()).stream()
+        .flatMap(peers -> peers.paths().stream())
+        .filter(path -> path.name().equals(member.name()))
+        .findFirst();
+  }
+
+  private @Nullable Severity severity(MemberReport member, Predicate<Cause> causes) {
+    return worst(member, causes).map(Finding::severity).orElse(null);
+  }
+
+  private Optional<Finding> worst(MemberReport member, Predicate<Cause> causes) {
+    return report.findings().stream()
+        .filter(finding -> finding.severity() != Severity.INFO)
+        .filter(finding -> finding.member().equals(member.name()) && causes.test(finding.cause()))
+        .max(Comparator.comparing(Finding::severity));
+  }
+
+  private String sparkline(MemberReport member, WatchHistory history, int samples) {
+    String bars = style.unicode() ? "▁▂▃▄▅▆▇█" : "_.-=+*#@";
+    StringBuilder line = new StringBuilder();
+    for (long nanos : WatchHistory.newest(history.latencies(member), samples)) {
+      if (nanos == WatchHistory.FAILED) {
+        line.append(paint(Severity.CRITICAL, style.unicode() ? "×" : "x"));
+      } else if (nanos == WatchHistory.NONE) {
+        line.append(' ');
+      } else {
+        double height = Math.log(nanos / LOWEST_NANOS) / Math.log(HIGHEST_NANOS / LOWEST_NANOS);
+        int bar = Math.clamp((long) (height * bars.length()), 0, bars.length() - 1);
+        line.append(paint(slowness(member, nanos), bars.substring(bar, bar + 1)));
+      }
+    }
+    return line.toString();
   }
 }

@@ -2,104 +2,139 @@ package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchReport.Cluster;
-import io.etcdprobe.core.finding.WatchStatus;
-import io.etcdprobe.core.watch.member.ApiServer;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.export.text.screen.Frame;
+import io.etcdprobe.export.text.screen.View;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A watch report as text: the status in a sentence, the members, worst first, and the findings,
- * worst first, with advice.
- */
+/** A watch report as text: the verdict, the members, and the findings with their next steps. */
 public final class WatchText {
 
-  private static final int SEVERITY_COLUMNS = 10;
   private static final DateTimeFormatter MOMENT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssXXX", Locale.ROOT);
-  private static final DateTimeFormatter DAY =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+  private static final int LABEL_WIDTH = 6;
+  private static final int STATUS_WIDTH = "CRITICAL".length();
 
   private final WatchReport report;
   private final Page page;
+  private final Style style;
   private final ZoneId zone;
+
+  /** The warnings and critical findings, the headline's first. */
+  private final List<Finding> problems;
 
   private WatchText(WatchReport report, Page page, ZoneId zone) {
     this.report = report;
     this.page = page;
+    this.style = page.style();
     this.zone = zone;
+    Finding lead = Headline.of(report).finding().orElse(null);
+    this.problems =
+        report.findings().stream()
+            .filter(finding -> finding.severity() != Severity.INFO)
+            .sorted(Comparator.comparing(finding -> !finding.equals(lead)))
+            .toList();
   }
 
   /**
-   * Writes the report.
+   * Writes the report. Unless the style is verbose, only the first finding has its next step.
    *
-   * @param zone the reader's time zone, for times of day
+   * @param zone the reader's time zone
    * @throws java.io.UncheckedIOException if {@code out} fails
    */
   public static void render(WatchReport report, Style style, ZoneId zone, Appendable out) {
-    new WatchText(report, new Page(out, style), zone).render();
+    WatchText text = new WatchText(report, new Page(out, style), zone);
+    text.head(null, "");
+    text.body(style.verbose());
   }
 
-  private void render() {
-    String word = report.status().key().toUpperCase(Locale.ROOT);
-    page.begun(
-        page.style().status(report.status(), word),
-        word.length(),
-        " at " + MOMENT.format(report.time().atZone(zone)) + ": " + cluster());
+  /**
+   * Returns the report as a live screen.
+   *
+   * @param history the reports up to and including this one
+   * @param recording describes the recording that is replayed; empty for a live cluster
+   */
+  public static View view(WatchReport report, WatchHistory history, String recording, ZoneId zone) {
+    return new View() {
+      @Override
+      public Frame frame(Style style) {
+        return Frame.of(
+            style,
+            page -> new WatchText(report, page, zone).head(history, recording),
+            page -> {
+              WatchText text = new WatchText(report, page, zone);
+              text.body(true);
+              text.events(history);
+            },
+            report.time());
+      }
+
+      @Override
+      public String summary(Style style) {
+        StringBuilder out = new StringBuilder();
+        WatchText text = new WatchText(report, new Page(out, style), zone);
+        text.head(null, recording);
+        text.body(style.verbose());
+        return out.toString();
+      }
+    };
+  }
+
+  private void head(@Nullable WatchHistory history, String recording) {
+    page.verdict(report.status(), reason());
+    if (!recording.isEmpty()) {
+      page.beside(style.inverse("RECORDING"), "RECORDING".length(), 1, recording);
+    }
+    page.indented(0, overview(report));
     page.blank();
-    new WatchTable(report, page).render();
-    if (!ReachabilityText.assumption(report).isEmpty()) {
-      page.text(ReachabilityText.assumption(report));
-      page.blank();
-    }
-    apiServers();
-    unwatched();
-    if (report.findings().isEmpty()) {
-      page.text(nothing());
-      return;
-    }
-    page.heading("findings");
-    for (Finding finding : report.findings()) {
-      finding(finding);
-    }
-    if (report.status() == WatchStatus.UNKNOWN && report.answering() > 0) {
-      page.text("Unknown: " + report.whyUnknown() + ".");
-    }
+    new WatchTable(report, page).render(history);
   }
 
-  private String cluster() {
-    Cluster cluster = report.cluster();
-    StringBuilder sentence = new StringBuilder();
-    sentence.append(
-        cluster.leader().isEmpty() ? "no leader is known" : cluster.leader() + " is the leader");
-    if (cluster.term() > 0) {
-      sentence.append(" in term ").append(cluster.term());
+  /** Returns the headline, and the titles of as many other problems as fit on its line. */
+  private String reason() {
+    String reason = Headline.of(report).title();
+    int room = style.width() - STATUS_WIDTH - "   (+99 more)".length();
+    for (int i = 1; i < problems.size(); i++) {
+      String longer = reason + "; " + Headline.title(problems.get(i));
+      if (TextWidth.of(longer) > room) {
+        return reason + " (+" + (problems.size() - i) + " more)";
+      }
+      reason = longer;
     }
-    if (!cluster.id().isEmpty()) {
-      sentence.append(" of cluster ").append(cluster.id());
-    }
-    sentence.append("; ").append(ReachabilityText.of(report));
-    return sentence
-        .append("; ")
-        .append(leaderChanges(cluster))
-        .append(" since the watch began")
-        .toString();
+    return reason;
+  }
+
+  /** Returns {@code Leader m1, 2 of 3 members responding (quorum 2), 1 leader change}. */
+  static String overview(WatchReport report) {
+    WatchReport.Cluster cluster = report.cluster();
+    return (cluster.leader().isEmpty() ? "No known leader" : "Leader " + cluster.leader())
+        + ", "
+        + report.answering()
+        + " of "
+        + Quantity.count(report.known(), "member", "members")
+        + " responding"
+        + (cluster.size() > 0 ? " (quorum " + cluster.quorum() + ")" : "")
+        + (cluster.leaderChanges() > 0 ? ", " + leaderChanges(cluster) : "");
   }
 
   /** Returns a phrase such as "1 leader change" or "no election and 2 planned leader moves". */
@@ -116,85 +151,183 @@ public final class WatchText {
         + Quantity.count(moves, "planned leader move", "planned leader moves");
   }
 
-  private void apiServers() {
-    List<ApiServer> servers = report.cluster().apiServers();
-    if (servers == null) {
-      return;
+  private void body(boolean allInFull) {
+    for (int i = 0; i < problems.size(); i++) {
+      finding(problems.get(i), allInFull || i == 0);
     }
-    String names =
-        servers.stream()
-            .map(server -> server.displayName() + (server.alive() ? "" : " (lease expired)"))
-            .collect(Collectors.joining(", "));
-    page.text("Kubernetes API servers: " + (names.isEmpty() ? "none seen" : names));
-    page.blank();
-  }
-
-  private void unwatched() {
-    if (report.unwatched().isEmpty()) {
-      return;
+    if (style.verbose()) {
+      notices().forEach(finding -> finding(finding, true));
     }
-    page.heading("not watched");
-    for (UnwatchedMember missing : report.unwatched()) {
-      String name = TextWidth.shortened(Page.printable(missing.name()), page.style().width() / 3);
-      page.beside(
-          page.style().plain(name), TextWidth.of(page.style().plain(name)), 2, missing.reason());
+    List<String> notes = notes();
+    if (!notes.isEmpty()) {
+      page.blank();
+      notes.forEach(note -> labeled("Note", note));
     }
-    page.blank();
-  }
-
-  private void finding(Finding finding) {
-    String severity = finding.severity().key();
-    page.labelled(
-        page.style().severity(finding.severity(), severity),
-        severity.length(),
-        finding.member() + ": " + finding.cause().text() + since(finding.since()),
-        SEVERITY_COLUMNS);
-    page.labelled("", 0, finding.text(), SEVERITY_COLUMNS);
-    if (!finding.impact().isEmpty()) {
-      page.labelled(
-          page.style().faint("impact"), "impact".length(), finding.impact(), SEVERITY_COLUMNS);
-    }
-    if (!finding.advice().isEmpty()) {
-      page.labelled(
-          page.style().faint("advice"), "advice".length(), finding.advice(), SEVERITY_COLUMNS);
+    if (style.verbose()) {
+      details();
     }
   }
 
-  private String since(Instant since) {
-    boolean today =
-        since.atZone(zone).toLocalDate().equals(report.time().atZone(zone).toLocalDate());
-    return ", since %s (%s ago)"
-        .formatted(
-            (today ? TIME : DAY).format(since.atZone(zone)),
-            LatencyText.span(Duration.between(since, report.time())));
-  }
-
-  private String nothing() {
-    TreeSet<String> sources = new TreeSet<>();
-    report
-        .members()
-        .forEach(member ->
-            member.latency().keySet().forEach(source -> sources.add(source.replace('-', ' '))));
-    List<String> seen = names(false);
-    List<String> unseen = new ArrayList<>(names(true));
-    report.unwatched().forEach(missing -> unseen.add(missing.name()));
-    if (seen.isEmpty()) {
-      return "Unknown: no member answered with figures.";
-    }
-    if (report.status() == WatchStatus.UNKNOWN) {
-      return "Unknown: " + report.whyUnknown() + ".";
-    }
-    return "Nothing was found in "
-        + String.join(", ", sources)
-        + " of "
-        + String.join(", ", seen)
-        + (unseen.isEmpty() ? "." : "; nothing was seen of " + String.join(", ", unseen) + ".");
-  }
-
-  private List<String> names(boolean unseen) {
-    return report.members().stream()
-        .filter(member -> member.latency().isEmpty() == unseen)
-        .map(MemberReport::name)
+  private List<Finding> notices() {
+    return report.findings().stream()
+        .filter(finding -> finding.severity() == Severity.INFO)
         .toList();
+  }
+
+  private void finding(Finding finding, boolean inFull) {
+    String word = finding.severity().name();
+    String age = LatencyText.span(Duration.between(finding.since(), report.time()));
+    String title = Headline.title(finding) + " (began " + age + " ago)";
+    page.blank();
+    rule(style.severity(finding.severity(), word) + " ", word.length() + 1, title);
+    labeled("Detail", finding.text());
+    if (inFull) {
+      page.footer("Impact", finding.impact());
+      page.footer("Next", finding.advice());
+    }
+  }
+
+  /** Writes a title inside a horizontal line. */
+  private void rule(String painted, int paintedWidth, String title) {
+    int room = style.width() - paintedWidth - "--  --".length();
+    String text = style.plain(TextWidth.cut(style.plain(Page.printable(title)), room));
+    // JLine would replace the light line, U+2500, with the alternate character set or a hyphen.
+    String line = style.unicode() ? "━" : "-";
+    page.raw(
+        style.faint(line.repeat(2) + " ")
+            + painted
+            + style.heading(text)
+            + style.faint(" " + line.repeat(2 + room - TextWidth.of(text))));
+  }
+
+  private void labeled(String label, String text) {
+    page.beside(style.heading(TextWidth.padded(label, LABEL_WIDTH)), LABEL_WIDTH, 2, text);
+  }
+
+  /** Returns what the verdict does not cover, and the titles of minor findings. */
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    for (MemberReport member : WatchTable.sorted(report)) {
+      if (problems.stream().noneMatch(finding -> finding.member().equals(member.name()))) {
+        String failure = failure(member);
+        // With a problem elsewhere, failed test requests are its effect.
+        if (!failure.isEmpty() && (!member.reachable() || problems.isEmpty())) {
+          notes.add(failure);
+        }
+      }
+    }
+    notes.addAll(gaps(report));
+    if (!notices().isEmpty() && !style.verbose()) {
+      notes.add(
+          "No action needed now: "
+              + notices().stream().map(Headline::title).collect(Collectors.joining("; "))
+              + ".");
+    }
+    return notes;
+  }
+
+  private static String failure(MemberReport member) {
+    for (String source : List.of("status", "put", "linearizable-read", "raft-status", "metrics")) {
+      String error = member.troubles().get(source);
+      if (error != null && !member.reachable()) {
+        return member.name() + " is unreachable: " + error;
+      }
+      if (error != null && WatchHistory.REQUESTS.contains(source)) {
+        return "A test %s through %s failed: %s"
+            .formatted(source.equals("put") ? "write" : "read", member.name(), error);
+      }
+    }
+    return "";
+  }
+
+  /** Returns a sentence for each thing that the watch can't see or has to assume. */
+  static List<String> gaps(WatchReport report) {
+    List<String> gaps = new ArrayList<>();
+    report
+        .unwatched()
+        .forEach(member -> gaps.add(member.name() + " is not watched: " + member.reason() + "."));
+    Map<String, List<String>> withoutDisk = new TreeMap<>();
+    for (MemberReport member : WatchTable.sorted(report)) {
+      if (member.diskUnseen()) {
+        withoutDisk
+            .computeIfAbsent(
+                member.troubles().getOrDefault(MemberReport.DISK, ""), _ -> new ArrayList<>())
+            .add(member.name());
+      }
+    }
+    withoutDisk.forEach((why, names) ->
+        gaps.add("No disk metrics from " + String.join(", ", names) + ": " + why + "."));
+    String assumption = ReachabilityText.assumption(report);
+    if (!assumption.isEmpty()) {
+      gaps.add(assumption + ".");
+    }
+    return gaps;
+  }
+
+  private void details() {
+    WatchReport.Cluster cluster = report.cluster();
+    page.blank();
+    rule("", 0, "Details");
+    page.text("Read at " + MOMENT.format(report.time().atZone(zone)));
+    if (!cluster.id().isEmpty()) {
+      page.text("Cluster ID " + cluster.id() + ", Raft term " + cluster.term());
+    }
+    var servers = cluster.apiServers();
+    if (servers != null) {
+      String names =
+          servers.stream()
+              .map(server -> server.displayName() + (server.alive() ? "" : " (lease expired)"))
+              .collect(Collectors.joining(", "));
+      page.text("Kubernetes API servers: " + (names.isEmpty() ? "none seen" : names));
+    }
+    for (MemberReport member : WatchTable.sorted(report)) {
+      page.text(
+          member.name()
+              + ": "
+              + member.endpoint()
+              + (member.version().isEmpty() ? "" : ", etcd " + member.version())
+              + (member.quotaBytes() == 0 ? "" : ", quota " + Quantity.bytes(member.quotaBytes())));
+      if (!member.latency().isEmpty()) {
+        page.indented(
+            2,
+            member.latency().entrySet().stream()
+                .map(source -> source.getKey() + " " + LatencyText.of(source.getValue()))
+                .collect(Collectors.joining(", ")));
+      }
+      member.troubles().forEach((source, error) -> page.indented(2, source + " failed: " + error));
+      WatchTable.path(report, member).ifPresent(path -> page.indented(2, link(path)));
+    }
+  }
+
+  private static String link(PeersReport.Peer path) {
+    Long roundTrip = path.roundTripNanos();
+    return ("link from this node: %s round trip, %d of %d segments retransmitted, %s longer than"
+            + " two heartbeat intervals (%d longer than the election timeout)")
+        .formatted(
+            roundTrip == null ? "unknown" : LatencyText.of(roundTrip),
+            path.resentSegments(),
+            path.sentSegments(),
+            Quantity.count(path.silencesOverTwoHeartbeats(), "silence", "silences"),
+            path.silencesOverElection());
+  }
+
+  private void events(WatchHistory history) {
+    page.blank();
+    rule("", 0, "Events");
+    if (history.events().isEmpty()) {
+      page.indented(0, "None since the watch started.");
+    }
+    for (WatchHistory.Event event : history.events()) {
+      WatchLine.Change change = event.change();
+      String time = TIME.format(event.time().atZone(zone));
+      page.beside(
+          style.faint(time)
+              + "  "
+              + change.paintedLabel(style)
+              + " ".repeat(STATUS_WIDTH - change.label().length()),
+          time.length() + 2 + STATUS_WIDTH,
+          2,
+          change.title());
+    }
   }
 }

@@ -10,17 +10,19 @@ import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.watch.member.ClientLoad;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
+import io.etcdprobe.export.text.Style;
 import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TopTextTest {
+
+  private static final Style PLAIN = new Style(false, true, 80);
 
   private static final TopReport FLOOD =
       new TopReport(
@@ -68,49 +70,57 @@ class TopTextTest {
                   "http://10.0.0.2:2379", new ClientLoad(Double.NaN, Map.of(), 0, 0, 0, 0, 0))));
 
   @Test
-  void shouldShowWhoWritesAndHowTheDatabasesGrow() {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+  void startsWithTheMostWrittenKey() {
+    String text = new TopText(FLOOD).summary(PLAIN);
 
-    TopText.print(FLOOD, new PrintStream(out, true, StandardCharsets.UTF_8));
+    Golden.assertFitsScreen(text);
+    Golden.assertMatches("top-faulty.txt", text);
+  }
 
-    assertThat(out.toString(StandardCharsets.UTF_8))
-        .isEqualTo(
-            """
-            http://10.0.0.2:2379, 10s: 41.2 writes/s, 0 deletes/s, 1.6 MB/s
+  @Test
+  void showsAQuietCluster() {
+    KeyActivity keys =
+        new KeyActivity(
+            10_020_000_000L,
+            0.499,
+            0,
+            230,
+            0,
+            List.of(new KeyGroup("leases/kube-node-lease/*", 0.499, 0, 230, 1, 1)));
+    String endpoint = "https://127.0.0.1:2379";
+    TopReport report =
+        new TopReport(
+            FLOOD.tool(),
+            FLOOD.time(),
+            endpoint,
+            keys,
+            List.of(new DatabaseGrowth(endpoint, 30_000_000, 26_000_000, 2_147_483_648L, 0, null)),
+            null,
+            List.of(
+                new MemberLoad(
+                    endpoint,
+                    new ClientLoad(0.02, Map.of("Range", 2.16, "Txn", 0.588), 900, 70, 1, 40, 0))));
 
-            writes/s  deletes/s   mean size  of bytes  keys
-                 5.1          0      300 kB    98.1%  configmaps/kube-system/extension-apiserver-authentication
-                36.1          0       440 B    1.02%  leases/kube-node-lease/*
-                   0        2.5           -       0%  events/?[31m/*
+    Golden.assertMatches("top-healthy.txt", new TopText(report).summary(PLAIN));
+  }
 
-                CPUs       sent    received  watchers  member and its requests
-                0.25    63 MB/s    1.6 MB/s       120  http://10.0.0.1:2379
-                                                         0.5 Authenticate/s
-                                                         41 Txn/s
-                                                         2.1 Range/s
-                                                         82 watch events/s
-                                                         watchers that are behind: 20
-                   -      0 B/s       0 B/s         0  http://10.0.0.2:2379
-
-              in use      quota      growth   full in  database
-              812 MB     2.1 GB    1.5 MB/s  14m24s  http://10.0.0.1:2379
-              1000 B       none     -5 MB/s         -  http://10.0.0.2:2379
-            """);
+  @Test
+  void fitsANarrowPage() {
+    assertThat(new TopText(FLOOD).summary(new Style(false, true, 40, true)).lines())
+        .allMatch(line -> line.length() <= 40);
   }
 
   private static String text(KeyActivity keys, RaftTraffic raft) {
     TopReport report =
         new TopReport(
             FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft, List.of());
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    TopText.print(report, new PrintStream(out, true, StandardCharsets.UTF_8));
-    return out.toString(StandardCharsets.UTF_8);
+    return new TopText(report).summary(PLAIN);
   }
 
   @Test
   void notesADroppedMessage() {
     assertThat(text(FLOOD.keys().withDroppedMessage(), new RaftTraffic(44, 0)))
-        .contains("Note: these rates are too low.");
+        .contains("These rates are too low");
   }
 
   @Test

@@ -5,80 +5,59 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.FleetReports;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FleetTextTest {
 
-  private static String text(int clusters, int width, int room) {
-    StringBuilder page = new StringBuilder();
-    FleetText.render(
-        FleetReports.of(clusters), new Style(false, true, width), ZoneOffset.UTC, room, page);
-    return page.toString();
+  private static final Style PLAIN = new Style(false, true, 80);
+
+  @Test
+  void showsAHealthyFleet() {
+    List<ClusterState> healthy = FleetReports.of(5).clusters().subList(2, 5);
+
+    Golden.assertMatches(
+        "fleet-healthy.txt",
+        new FleetText(FleetReport.of(FleetReports.NOW, healthy)).summary(PLAIN));
   }
 
   @Test
-  void shouldShowWhoNeedsSomebodyAndCountTheOthers() {
-    assertThat(text(300, 90, 2))
-        .isEqualTo(
-            """
-            CRITICAL at 2026-01-02 03:04:05Z: 300 clusters with 897 members: 1 critical, 1 unknown,
-            298 ok
+  void startsWithTheWorstClusterAndCountsTheHealthyOnes() {
+    String text = new FleetText(FleetReports.of(300)).summary(PLAIN);
 
-            cluster  status    answer  what is wrong
-            c1       critical     3/3  m1: disk stalls: an fdatasync took 1.2s
-            c2       unknown        -  not judged yet
-            c0       ok           3/3
-            c10      ok           3/3
-            and 296 clusters in which nothing is wrong
-            """);
+    Golden.assertFitsScreen(text);
+    Golden.assertMatches("fleet-faulty.txt", text);
   }
 
   @Test
-  void shouldNameWhoDisturbsAMemberBeforeTheRowEnds() {
-    StringBuilder page = new StringBuilder();
-    FleetText.render(
-        FleetReports.disturbed(), new Style(false, true, 100), ZoneOffset.UTC, 2, page);
-
-    assertThat(page)
-        .contains(
-            """
-            c1       critical     3/3  m1: disk stalls, while tar (backup.service) wrote 31 MB/s to the same de…
-            """);
+  void listsAllClustersOnTheLiveScreen() {
+    assertThat(new FleetText(FleetReports.of(300)).frame(PLAIN).body()).hasSize(300);
   }
 
-  /** Nobody is named then, and the user can mend it. */
   @Test
-  void shouldShowWhyASidecarDoesNotAnswerBelowTheFinding() {
+  void namesTheDisturbingProcessBeforeTheRowEnds() {
+    assertThat(new FleetText(FleetReports.disturbed()).summary(PLAIN))
+        .contains("m1: disk stalls, while tar (backup.service)");
+  }
+
+  @Test
+  void showsASidecarsErrorBelowTheFinding() {
     ClusterState stalls = FleetReports.of(2).clusters().getFirst();
+    String trouble = "the sidecar of m1: nothing listens on m1.c1:9579";
     FleetReport report =
         FleetReport.of(
             FleetReports.NOW,
-            List.of(
-                new ClusterState(
-                    stalls.name(),
-                    Map.of(),
-                    stalls.report(),
-                    "the sidecar of m1: http://m1.c1:9579: no sidecar listens there: see that"
-                        + " etcd-probe sidecar runs")));
-    StringBuilder page = new StringBuilder();
-    FleetText.render(report, new Style(false, true, 90), ZoneOffset.UTC, 2, page);
+            List.of(new ClusterState(stalls.name(), Map.of(), stalls.report(), trouble)));
 
-    assertThat(page)
-        .endsWith(
-            """
-            cluster  status    answer  what is wrong
-            c1       critical     3/3  m1: disk stalls: an fdatasync took 1.2s
-              the sidecar of m1: http://m1.c1:9579: no sidecar listens there: see that etcd-probe
-              sidecar runs
-            """);
+    assertThat(new FleetText(report).summary(PLAIN)).endsWith("\n  " + trouble + "\n");
   }
 
   @Test
-  void shouldFitOnANarrowPage() {
-    assertThat(text(300, 40, 0).lines()).allMatch(line -> line.length() <= 40);
+  void fitsANarrowPage() {
+    assertThat(new FleetText(FleetReports.of(300)).summary(new Style(false, true, 40)).lines())
+        .allMatch(line -> line.length() <= 40);
   }
 }

@@ -17,20 +17,28 @@ class WatchLineTest {
   private static final String AT = "2026-01-02T03:04:05Z ";
 
   @Test
-  void shouldSayInALineHowThingsAre() {
-    assertThat(WatchLine.of(WatchReports.healthy())).isEqualTo(AT + "ok, leader m1");
-    assertThat(WatchLine.of(WatchReports.partly()))
-        .isEqualTo(AT + "ok, leader m1, not watched m3, 10.0.0.4:2380");
-    assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.partly()))
-        .contains(AT + "not watched m3: unix://m3:2379: a Unix socket cannot be used from here");
-    assertThat(WatchLine.of(WatchReports.unseen()))
-        .isEqualTo(AT + "ok, leader m1, 1 of their disks is not seen, timing assumed");
-    assertThat(WatchLine.of(WatchReports.blind())).isEqualTo(AT + "unknown, no leader");
-    assertThat(WatchLine.of(WatchReports.troubled()))
-        .isEqualTo(
+  void startsWithTheVerdictAndAllFindings() {
+    assertThat(WatchLine.changes(null, WatchReports.healthy()))
+        .containsExactly(
             AT
-                + "critical, leader m2: m2 disk-stall critical, m3 member-down critical,"
-                + " m2 quota warning");
+                + "OK All 3 members are healthy. Leader m1, 3 of 3 members responding (quorum 2), 1"
+                + " leader change.");
+    assertThat(WatchLine.changes(null, WatchReports.partly()))
+        .singleElement()
+        .asString()
+        .contains("m3 is not watched: unix://m3:2379");
+    assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.partly()))
+        .contains(
+            AT + "INFO m3 is not watched: unix://m3:2379: a Unix socket cannot be used from here.");
+    assertThat(WatchLine.changes(null, WatchReports.unseen()))
+        .singleElement()
+        .asString()
+        .contains("No disk metrics from m1", "Assuming a 100ms heartbeat interval");
+    assertThat(WatchLine.changes(null, WatchReports.troubled()))
+        .hasSize(4)
+        .first()
+        .asString()
+        .startsWith(AT + "CRITICAL m2: disk stalls. Leader m2, 2 of 3 members responding");
   }
 
   @Test
@@ -42,18 +50,27 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayWhatBeganWithWhatToDoAndWhatEnded() {
-    WatchReport well = found();
-    WatchReport ill = found(WatchReports.gone());
+  void reportsAFindingWithItsNextStepAndItsEnd() {
+    WatchReport well = WatchReports.healthy();
+    WatchReport ill =
+        WatchReports.report(
+            "m1",
+            well.members(),
+            List.of(
+                finding("m3", Cause.MEMBER_DOWN, Severity.CRITICAL, "nothing listens")
+                    .withImpact("None yet.")));
 
     assertThat(WatchLine.changes(well, ill))
         .containsExactly(
             AT
-                + "began m3 member-down critical: nothing listens on m3.example:2379; 2 of 3"
-                + " members are left, one more loss ends the quorum; advice: start etcd on m3 or"
-                + " find out why it stopped: journalctl -u etcd");
+                + "CRITICAL m3: member down - nothing listens. Impact: None yet. Next: Act."
+                + " [member-down]");
     assertThat(WatchLine.changes(ill, well))
-        .containsExactly(AT + "ended m3 member-down, was critical, after 1h2m");
+        .hasSize(2)
+        .startsWith(AT + "ENDED m3: member down (was critical, lasted 0s). [member-down]")
+        .last()
+        .asString()
+        .startsWith(AT + "OK All 3 members are healthy.");
   }
 
   @Test
@@ -68,8 +85,8 @@ class WatchLineTest {
                 found(finding("m1", Cause.QUOTA, Severity.WARNING, "81%")),
                 found(finding("m2", Cause.QUOTA, Severity.WARNING, "81%"))))
         .containsExactly(
-            AT + "began m2 quota warning: 81%; advice: a",
-            AT + "ended m1 quota, was warning, after 0s");
+            AT + "WARNING m2: " + Cause.QUOTA.text() + " - 81%. Next: Act. [quota]",
+            AT + "ENDED m1: " + Cause.QUOTA.text() + " (was warning, lasted 0s). [quota]");
   }
 
   @Test
@@ -78,9 +95,11 @@ class WatchLineTest {
     WatchReport critical = found(finding("m1", Cause.QUOTA, Severity.CRITICAL, "99%"));
 
     assertThat(WatchLine.changes(warned, critical))
-        .containsExactly(AT + "worse m1 quota critical: 99% (was warning)");
+        .containsExactly(
+            AT + "CRITICAL m1: " + Cause.QUOTA.text() + " (was warning) - 99%. [quota]");
     assertThat(WatchLine.changes(critical, warned))
-        .containsExactly(AT + "better m1 quota warning: 91% (was critical)");
+        .containsExactly(
+            AT + "WARNING m1: " + Cause.QUOTA.text() + " (was critical) - 91%. [quota]");
   }
 
   @Test
@@ -94,21 +113,24 @@ class WatchLineTest {
     assertThat(WatchLine.changes(found(before), found(after)))
         .containsExactly(
             AT
-                + "attributed m1 disk-slow warning: slow. Meanwhile tar wrote 30 MB/s to the same"
-                + " device");
+                + "WARNING m1: "
+                + Cause.DISK_SLOW.text()
+                + " (update) - "
+                + after.text()
+                + ". [disk-slow]");
     assertThat(WatchLine.changes(found(after), found(after))).isEmpty();
   }
 
   @Test
   void shouldSayWhoLeadsNow() {
     assertThat(WatchLine.changes(led("m1", 1), led("m2", 2)))
-        .containsExactly(AT + "leader m2, was m1, term 7");
+        .containsExactly(AT + "INFO m2 is now the leader (was m1, term 7).");
     assertThat(WatchLine.changes(led("m1", 1), led("", 1)))
-        .containsExactly(AT + "no leader, was m1, term 7");
+        .containsExactly(AT + "INFO No known leader (was m1, term 7).");
     assertThat(WatchLine.changes(led("", 1), led("m1", 1)))
-        .containsExactly(AT + "leader m1, was none, term 7");
+        .containsExactly(AT + "INFO m1 is now the leader (term 7).");
     assertThat(WatchLine.changes(led("m1", 1), led("m1", 3)))
-        .containsExactly(AT + "leader m1 after 2 changes, term 7");
+        .containsExactly(AT + "INFO m1 is the leader again after 2 leader changes (term 7).");
   }
 
   @Test
@@ -118,8 +140,8 @@ class WatchLineTest {
 
     assertThat(WatchLine.changes(two, others))
         .containsExactly(
-            AT + "member m3 came, https://m3.example:2379",
-            AT + "member m2 went, https://m2.example:2379");
+            AT + "INFO Now watching m3 at https://m3.example:2379.",
+            AT + "INFO No longer watching m2 at https://m2.example:2379.");
   }
 
   @Test
@@ -146,24 +168,26 @@ class WatchLineTest {
   }
 
   @Test
-  void shouldSayWhenTheClusterIsOutOfSight() {
-    assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.blind()))
-        .contains(AT + "unknown: no member is responding");
-    assertThat(WatchLine.changes(WatchReports.blind(), WatchReports.healthy()))
-        .contains(AT + "ok: members answer again");
+  void repeatsTheVerdictWhenTheClusterIsLostOrBack() {
+    assertThat(WatchLine.changes(WatchReports.healthy(), WatchReports.blind()).getLast())
+        .startsWith(AT + "UNKNOWN ")
+        .contains("0 of 1 member responding");
+    assertThat(WatchLine.changes(WatchReports.blind(), WatchReports.healthy()).getLast())
+        .startsWith(AT + "OK All 3 members are healthy.");
   }
 
   @Test
   void shouldStayOneLineWhateverNamesAre() {
     WatchReport hostile = WatchReports.hostile();
-    assertThat(WatchLine.of(hostile)).doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]");
+    assertThat(String.join("", WatchLine.changes(null, hostile)))
+        .doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]");
     assertThat(WatchLine.changes(WatchReports.healthy(), hostile))
         .hasSizeGreaterThan(20)
         .allSatisfy(line -> assertThat(line).doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]"));
   }
 
   private static Finding finding(String member, Cause cause, Severity severity, String text) {
-    return new Finding(member, cause, severity, WatchReports.NOW, text, List.of(), "a");
+    return new Finding(member, cause, severity, WatchReports.NOW, text, List.of(), "Act.");
   }
 
   private static WatchReport found(Finding... findings) {

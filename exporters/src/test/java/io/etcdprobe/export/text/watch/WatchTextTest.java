@@ -8,9 +8,11 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.export.text.screen.Viewport;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -23,235 +25,210 @@ import org.junit.jupiter.api.Test;
 class WatchTextTest {
 
   private static final Style PLAIN = new Style(false, true, 80);
+  private static final Style VERBOSE = new Style(false, true, 80, true);
+  private static final String UNPRINTABLE = "[\\p{C}\\p{Zl}\\p{Zp}]";
 
   @Test
-  void shouldReadLikeThisForAHealthyCluster() {
-    assertThat(text(WatchReports.healthy(), PLAIN))
-        .isEqualTo(
-            """
-            OK at 2026-01-02 03:04:05Z: m1 is the leader in term 7 of cluster
-            cdf818194e3a8c32; 3 of 3 members answer, quorum is 2 of 3; 1 leader change since
-            the watch began
-
-            member  role      version      put    read  fsync p99       db/quota
-            m1      leader    3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
-            m2      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
-            m3      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
-
-            Nothing was found in fsync p99, linearizable read, put, serializable read,
-            status of m1, m2, m3.
-            """);
+  void showsAHealthyCluster() {
+    Golden.assertMatches("watch-healthy.txt", text(WatchReports.healthy(), PLAIN));
+    Golden.assertMatches("watch-screen-healthy.txt", screen(WatchReports.healthy(), PLAIN));
   }
 
   @Test
-  void shouldSayWhatIsNotSeenAndWhatIsAssumed() {
-    assertThat(text(WatchReports.unseen(), PLAIN).replaceAll("\\s+", " "))
-        .startsWith("OK at ")
-        .contains(
-            "2 of 2 members answer, quorum is 2 of 3, 1 of their disks is not seen;",
-            "no fsync-p99, metrics: this port serves only gRPC",
-            "H = 100ms and E = 1s are assumed");
+  void showsTwoFaultsAndTheNextStepOnOneScreen() {
+    WatchReport report = twoFaults();
+
+    assertThat(screen(report, PLAIN))
+        .startsWith("CRITICAL  m2: disk stalls; m3: member down\n")
+        .contains("\nImpact  Writes", "\nNext    Find", "\n          sudo etcd-probe check\n");
+    Golden.assertFitsScreen(text(report, PLAIN));
+    Golden.assertMatches("watch-faulty.txt", text(report, PLAIN));
+    Golden.assertMatches("watch-screen-faulty.txt", screen(report, PLAIN));
   }
 
-  /** The paths are those of the member on this machine. */
+  private static WatchReport twoFaults() {
+    return WatchReports.troubled()
+        .withFindings(
+            List.of(
+                new Finding(
+                    "m2",
+                    Cause.DISK_STALL,
+                    Severity.CRITICAL,
+                    WatchReports.NOW.minusSeconds(42),
+                    "fsync took 1.02s, long enough to trigger an election (900ms)",
+                    "Writes through m2 take over 2s.",
+                    List.of(),
+                    "Find what else writes to the disk of m2: `sudo etcd-probe check`",
+                    List.of()),
+                new Finding(
+                    "m3",
+                    Cause.MEMBER_DOWN,
+                    Severity.CRITICAL,
+                    WatchReports.NOW.minusSeconds(3725),
+                    "nothing listens on m3.example:2379",
+                    "One more failure loses the quorum.",
+                    List.of(),
+                    "Check why etcd exited on m3: `journalctl -u etcd -n 50`",
+                    List.of())));
+  }
+
   @Test
-  void shouldShowThePathsToTheOthersBesideThem() {
+  void showsOnlyTheTitlesOfInfoFindingsUnlessVerbose() {
     WatchReport report =
         WatchReports.healthy()
-            .with(
-                new PeersReport(
-                    "",
-                    List.of(
-                        path("m2", 310_000, 86_400, 0, 0, 0),
-                        path("m3", 12_300_000, 9_000, 120, 3, 1))));
+            .withFindings(
+                List.of(
+                    new Finding(
+                        "m1",
+                        Cause.DISK_SLOW,
+                        Severity.INFO,
+                        WatchReports.NOW,
+                        "its text",
+                        List.of(),
+                        "Wait.")));
 
     assertThat(text(report, PLAIN))
+        .contains("m1: " + Cause.DISK_SLOW.text())
+        .doesNotContain("its text");
+    assertThat(text(report, VERBOSE)).contains("its text", "Wait.");
+  }
+
+  @Test
+  void namesSourcesOnlyIfVerbose() {
+    assertThat(text(WatchReports.troubled(), PLAIN)).doesNotContain("linearizable", "metrics");
+    assertThat(text(WatchReports.troubled(), VERBOSE))
+        .contains("linearizable-read 12ms", "metrics failed: ", "etcd 3.4.23");
+  }
+
+  @Test
+  void saysWhatIsNotSeenAndWhatIsAssumed() {
+    assertThat(text(WatchReports.unseen(), PLAIN).replaceAll("\\s+", " "))
         .contains(
-            """
-            member  role          put  fsync p99       db/quota  round trip
-            m1      leader    3.21ms       4ms  220 MB/2.1 GB           -
-            m2      follower  3.21ms       4ms  220 MB/2.1 GB      310µs
-            m3      follower  3.21ms       4ms  220 MB/2.1 GB     12.3ms
-                    120 of 9000 segments lost; 3 silences over two heartbeat intervals, 1 of
-                    them over the election timeout
-            """);
-  }
-
-  private static PeersReport.Peer path(
-      String name, long roundTrip, long sent, long resent, long silences, long longSilences) {
-    return new PeersReport.Peer(
-        name,
-        5,
-        roundTrip,
-        0,
-        sent,
-        resent,
-        204_000_000L,
-        1_000_000L,
-        silences,
-        longSilences,
-        1500,
-        1448);
+            "No disk metrics from m1: this port serves only gRPC.",
+            "Assuming a 100ms heartbeat interval and a 1s election timeout");
   }
 
   @Test
-  void shouldReadLikeThisForAClusterInTrouble() {
-    assertThat(text(WatchReports.troubled(), PLAIN))
-        .isEqualTo(
-            """
-            CRITICAL at 2026-01-02 03:04:05Z: m2 is the leader in term 7 of cluster
-            cdf818194e3a8c32; 2 of 3 members answer, quorum is 2 of 3; 1 leader change since
-            the watch began
-
-            member  role      version      put    read  fsync p99       db/quota
-            m2      leader    3.4.23    2.13s   12ms     1.02s  1.9 GB/2.1 GB
-                    stalled twice in the last minute; no metrics:
-                    https://m2.example:2379/metrics: timed out after 1s
-            m3      unreachable: no metrics, status: m3.example:2379: connection refused
-            m1      follower  3.5.17   3.21ms  1.4ms       4ms  220 MB/2.1 GB
-
-            findings
-              critical  m2: disk stalls, since 03:03:23 (42s ago)
-                        an fdatasync of the WAL stood still for at least 1.02s; beyond
-                        (E-1)H = 900ms a leader may lose its leadership
-              advice    move the leadership away (etcdctl move-leader), then look at what
-                        else writes to m2's disk: iostat -x 1, and etcd-probe disk on that
-                        host
-              critical  m3: member down, since 02:02:00 (1h2m ago)
-                        nothing listens on m3.example:2379; 2 of 3 members are left, one
-                        more loss ends the quorum
-              advice    start etcd on m3 or find out why it stopped: journalctl -u etcd
-              warning   m2: database quota, since 2025-12-30 01:04:05 (3d2h ago)
-                        the database is 1.9 GB, 88.5% of its quota of 2.1 GB
-              advice    compact and defragment, or raise --quota-backend-bytes
-            """);
+  void saysWhyNoMemberIsReachable() {
+    assertThat(text(WatchReports.blind(), PLAIN).replaceAll("\\s+", " "))
+        .startsWith("UNKNOWN ")
+        .contains("0 of 1 member responding", "is unreachable: 10.0.0.1:2379: certificate signed");
   }
 
   @Test
-  void shouldSayThatNothingWasSeenRatherThanThatNothingIsWrong() {
-    assertThat(text(WatchReports.blind(), PLAIN))
-        .isEqualTo(
-            """
-            UNKNOWN at 2026-01-02 03:04:05Z: no leader is known; 0 of 1 member answers, the
-            cluster's size is unknown; no leader change since the watch began
-
-            member
-            https://10.0.0.1:2379  unreachable: no status: 10.0.0.1:2379: certificate signed
-                                   by an authority that is not trusted
-
-            Unknown: no member answered with figures.
-            """);
-  }
-
-  @Test
-  void shouldSayWhoIsNotWatchedAndWhy() {
+  void saysWhichMembersAreNotWatched() {
     assertThat(text(WatchReports.partly(), PLAIN))
-        .contains("2 of 4 members answer, quorum is 3 of 4")
-        .contains(
-            """
-            not watched
-            m3  unix://m3:2379: a Unix socket cannot be used from here
-            10.0.0.4:2380  it was added and has never been started
-            """)
-        .contains("nothing was seen of m3, 10.0.0.4:2380.");
+        .contains("2 of 4 members responding (quorum 3)", "m3 is not watched: unix://m3:2379")
+        .contains("10.0.0.4:2380 is not watched: it was added");
   }
 
   @Test
-  void shouldGiveUpTheColumnsThatMatterLeastOnANarrowPage() {
-    assertThat(titles(80)).isEqualTo("member role version put read fsync p99 db/quota");
-    assertThat(titles(60)).isEqualTo("member role put read fsync p99 db/quota");
-    assertThat(titles(55)).isEqualTo("member role put fsync p99 db/quota");
-    assertThat(titles(40)).isEqualTo("member role put fsync p99");
-    assertThat(titles(30)).isEqualTo("member role fsync p99");
+  void showsTheLinksOfTheLocalMember() {
+    PeersReport.Peer path =
+        new PeersReport.Peer(
+            "m3", 5, 12_300_000L, 0, 9_000, 120, 204_000_000L, 1_000_000L, 3, 1, 1500, 1448);
+    WatchReport report = WatchReports.healthy().with(new PeersReport("", List.of(path)));
+
+    assertThat(text(report, new Style(false, true, 100))).contains("PEER RTT", " 12.3ms\n");
+    assertThat(text(report, VERBOSE).replaceAll("\\s+", " "))
+        .contains("12.3ms round trip, 120 of 9000 segments retransmitted, 3 silences");
   }
 
-  private static String titles(int width) {
-    return text(WatchReports.healthy(), new Style(false, true, width))
+  @Test
+  void choosesColumnsOnlyByWidth() {
+    for (WatchReport report : reports()) {
+      assertThat(titles(report, 80)).isEqualTo("MEMBER ROLE WRITE READ FSYNC P99 DB SIZE");
+      assertThat(titles(report, 60)).isEqualTo("MEMBER ROLE WRITE FSYNC P99");
+      assertThat(titles(report, 40)).isEqualTo("MEMBER ROLE WRITE");
+    }
+  }
+
+  private static String titles(WatchReport report, int width) {
+    return text(report, new Style(false, true, width))
         .lines()
-        .filter(line -> line.startsWith("member"))
+        .filter(line -> line.startsWith("MEMBER"))
         .findFirst()
         .orElseThrow()
         .replaceAll(" +", " ");
   }
 
   @Test
-  void shouldTellTheTimeWhereTheReaderIs() {
+  void usesTheReadersTimeZone() {
     StringBuilder out = new StringBuilder();
-    WatchText.render(WatchReports.troubled(), PLAIN, ZoneId.of("Asia/Kathmandu"), out);
-    assertThat(out.toString())
-        .startsWith("CRITICAL at 2026-01-02 08:49:05+05:45: ")
-        .contains("since 08:48:23 (42s ago)");
+    WatchText.render(WatchReports.troubled(), VERBOSE, ZoneId.of("Asia/Kathmandu"), out);
+
+    assertThat(out).contains("Read at 2026-01-02 08:49:05+05:45");
   }
 
   @Test
-  void shouldSayHowLongAgoWithTwoUnitsAtMost() {
+  void writesAgesWithAtMostTwoUnits() {
     assertThat(LatencyText.span(Duration.ofSeconds(-5))).isEqualTo("0s");
     assertThat(LatencyText.span(Duration.ofSeconds(59))).isEqualTo("59s");
     assertThat(LatencyText.span(Duration.ofSeconds(60))).isEqualTo("1m");
     assertThat(LatencyText.span(Duration.ofSeconds(3599))).isEqualTo("59m59s");
     assertThat(LatencyText.span(Duration.ofSeconds(3725))).isEqualTo("1h2m");
-    assertThat(LatencyText.span(Duration.ofDays(40))).isEqualTo("40 d");
+    assertThat(LatencyText.span(Duration.ofDays(40))).isEqualTo("40d");
+  }
+
+  @Property(tries = 50)
+  void fitsThePage(
+      @ForAll @IntRange(min = 40, max = 160) int width,
+      @ForAll boolean unicode,
+      @ForAll boolean verbose) {
+    for (WatchReport report : reports()) {
+      assertFits(report, new Style(false, unicode, width, verbose));
+    }
   }
 
   @Property(tries = 200)
-  void shouldNeverBeWiderThanThePage(@ForAll @IntRange(min = 40, max = 120) int width) {
-    for (WatchReport report : reports()) {
-      for (boolean unicode : List.of(true, false)) {
-        for (String line : text(report, new Style(false, unicode, width)).split("\n", -1)) {
-          assertThat(TextWidth.of(line)).as(line).isLessThanOrEqualTo(width);
-        }
-      }
-    }
-  }
-
-  @Property(tries = 300)
-  void shouldNeverBeWiderThanThePageWhateverNamesAre(
+  void fitsThePageWithAnyName(
       @ForAll String name, @ForAll @IntRange(min = 40, max = 120) int width) {
-    WatchReport report =
+    Finding finding =
+        new Finding(
+            name,
+            Cause.NETWORK_PARTITION,
+            Severity.WARNING,
+            WatchReports.NOW,
+            name,
+            List.of(),
+            "Wait.");
+
+    assertFits(
         WatchReports.report(
             name,
             List.of(WatchReports.member(name), WatchReports.member(name + name, name)),
-            List.of(
-                new Finding(
-                    name,
-                    Cause.NETWORK_PARTITION,
-                    Severity.INFO,
-                    WatchReports.NOW,
-                    name,
-                    List.of(),
-                    name)));
-    for (String line : text(report, new Style(false, true, width)).split("\n", -1)) {
-      assertThat(TextWidth.of(line)).as(line).isLessThanOrEqualTo(width);
-      assertThat(line).doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]");
+            List.of(finding)),
+        new Style(false, true, width));
+  }
+
+  private static void assertFits(WatchReport report, Style style) {
+    for (String line : (text(report, style) + screen(report, style)).lines().toList()) {
+      // A command is not broken inside a word, so that it can be pasted.
+      if (!line.matches(" {10,}\\S+( \\\\)?")) {
+        assertThat(TextWidth.of(line)).as(line).isLessThanOrEqualTo(style.width());
+      }
+      assertThat(line).doesNotContainPattern(UNPRINTABLE);
     }
   }
 
   @Test
-  void shouldNotLetAnybodysNamesReachTheTerminalAsCommands() {
-    for (Style style : List.of(PLAIN, new Style(false, false, 60))) {
-      assertThat(text(WatchReports.hostile(), style).replace("\n", ""))
-          .doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]");
-    }
-  }
-
-  @Test
-  void shouldUseOnlyAsciiWhereNothingElseCanBeShown() {
+  void usesOnlyAsciiWithoutUnicode() {
+    Style ascii = new Style(false, false, 80, true);
     for (WatchReport report : reports()) {
-      assertThat(text(report, new Style(false, false, 80))).matches("\\p{ASCII}*");
+      assertThat(text(report, ascii) + screen(report, ascii)).matches("\\p{ASCII}*");
     }
   }
 
   @Test
-  void shouldPaintBySeverityAndOnlyWhenColoursAreWanted() {
+  void colorsBadCells() {
     String painted = text(WatchReports.troubled(), new Style(true, true, 80));
-    assertThat(painted)
-        .startsWith("\u001b[31mCRITICAL\u001b[0m at ")
-        .contains("\n\u001b[31mm2\u001b[0m      leader", "\nm1      follower")
-        .contains("  \u001b[31mcritical\u001b[0m  m2:", "  \u001b[33mwarning\u001b[0m   m2:");
+
+    for (String bad : List.of("CRITICAL", "m2", "2.13s", "stalls", "unreachable")) {
+      assertThat(painted).contains("\u001b[31m" + bad + "\u001b[0m");
+    }
+    assertThat(painted).contains("\u001b[33m1.9 GB 88%", "\nm1  ", " 3.21ms ");
     assertThat(painted.replaceAll("\u001b\\[\\d+m", ""))
         .isEqualTo(text(WatchReports.troubled(), PLAIN));
-    assertThat(text(WatchReports.healthy(), new Style(true, true, 80)))
-        .startsWith("\u001b[32mOK\u001b[0m at ");
   }
 
   private static List<WatchReport> reports() {
@@ -266,5 +243,17 @@ class WatchTextTest {
     StringBuilder out = new StringBuilder();
     WatchText.render(report, style, ZoneOffset.UTC, out);
     return out.toString();
+  }
+
+  /** Returns the live screen after ten healthy reports, and five times the given one. */
+  private static String screen(WatchReport report, Style style) {
+    WatchHistory history = WatchHistory.EMPTY;
+    for (int i = 0; i < 15; i++) {
+      history = history.with(i < 10 ? WatchReports.healthy() : report);
+    }
+    List<String> lines =
+        new Viewport(ZoneOffset.UTC)
+            .lines(WatchText.view(report, history, "", ZoneOffset.UTC).frame(style), "", style, 24);
+    return String.join("\n", lines).stripTrailing() + "\n";
   }
 }

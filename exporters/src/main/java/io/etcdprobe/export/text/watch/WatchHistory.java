@@ -1,0 +1,87 @@
+package io.etcdprobe.export.text.watch;
+
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The recent past of a cluster, for the live screen. Immutable, and limited in size. */
+public final class WatchHistory {
+
+  /** A history without reports. */
+  public static final WatchHistory EMPTY = new WatchHistory(null, Map.of(), List.of());
+
+  /** A sample for which a request failed or the member was unreachable. */
+  static final long FAILED = -1;
+
+  /** A sample for which no request had finished. */
+  static final long NONE = 0;
+
+  /** The test requests that need the quorum, as keys of {@link MemberReport#latency}. */
+  static final List<String> REQUESTS = List.of("put", "linearizable-read");
+
+  private static final int SAMPLES = 120;
+  private static final int EVENTS = 50;
+
+  /** A change that the screen lists. */
+  record Event(Instant time, WatchLine.Change change) {}
+
+  private final @Nullable WatchReport last;
+  private final Map<String, List<Long>> latencies;
+  private final List<Event> events;
+
+  private WatchHistory(
+      @Nullable WatchReport last, Map<String, List<Long>> latencies, List<Event> events) {
+    this.last = last;
+    this.latencies = latencies;
+    this.events = events;
+  }
+
+  /** Returns this history with one more report. */
+  public WatchHistory with(WatchReport report) {
+    Map<String, List<Long>> next = new HashMap<>();
+    for (MemberReport member : report.members()) {
+      List<Long> samples = new ArrayList<>(latencies(member));
+      samples.add(sample(member));
+      next.put(member.endpoint(), newest(samples, SAMPLES));
+    }
+    List<Event> all = new ArrayList<>(events);
+    if (last != null) {
+      WatchLine.between(last, report).stream()
+          .filter(WatchLine.Change::notable)
+          .forEach(change -> all.add(new Event(report.time(), change)));
+    }
+    return new WatchHistory(report, next, newest(all, EVENTS));
+  }
+
+  private static long sample(MemberReport member) {
+    if (!member.reachable()) {
+      return member.troubles().isEmpty() ? NONE : FAILED;
+    }
+    if (REQUESTS.stream().anyMatch(member.troubles()::containsKey)) {
+      return FAILED;
+    }
+    return REQUESTS.stream()
+        .flatMap(request -> Stream.ofNullable(member.latency().get(request)))
+        .reduce(NONE, Math::max);
+  }
+
+  static <T> List<T> newest(List<T> all, int count) {
+    return List.copyOf(all.subList(Math.max(0, all.size() - count), all.size()));
+  }
+
+  /** Returns the slowest test request of each report in nanoseconds, oldest first. */
+  List<Long> latencies(MemberReport member) {
+    return latencies.getOrDefault(member.endpoint(), List.of());
+  }
+
+  /** Returns the events, newest first. */
+  List<Event> events() {
+    return events.reversed();
+  }
+}

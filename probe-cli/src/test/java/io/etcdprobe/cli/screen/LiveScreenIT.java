@@ -1,0 +1,96 @@
+package io.etcdprobe.cli.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.Tmux;
+import io.etcdprobe.testing.Concurrent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Drives the live screen in tmux, with the demo's recording in place of a cluster. */
+class LiveScreenIT {
+
+  private static final String VERDICT = "CRITICAL  m2: disk stalls";
+
+  @TempDir Path scratch;
+
+  @Concurrent
+  @Test
+  void showsTheFaultScrollsResizesAndQuits() throws Exception {
+    try (Tmux terminal = new Tmux(scratch, "demo")) {
+      String first =
+          terminal.awaitScreen(
+              "the fault", screen -> screen.startsWith(VERDICT) && screen.contains("\nNext "));
+      assertThat(first).contains("RECORDING", "LATENCY HISTORY", "▁", "\nImpact ");
+      assertThat(terminal.run("capture-pane", "-p", "-e")).contains("\u001b[31mstalls");
+
+      terminal.press("v");
+      terminal.awaitText("more below");
+      terminal.press("End");
+      assertThat(terminal.awaitText("(end)")).startsWith(VERDICT).doesNotContain("\nDetail ");
+      terminal.press("Up");
+      terminal.awaitText("more below");
+      terminal.press("Home");
+      terminal.awaitText("\nDetail ");
+
+      terminal.run("resize-window", "-x", "60", "-y", "18");
+      String narrow =
+          terminal.awaitScreen(
+              "fewer columns",
+              screen ->
+                  screen.contains("FSYNC P99")
+                      && !screen.contains("READ")
+                      && screen.contains("q quit"));
+      assertThat(narrow).startsWith(VERDICT);
+      assertThat(narrow.lines().toList()).hasSize(18).last().asString().contains("q quit");
+
+      terminal.press("q");
+      assertRestored(terminal);
+      assertThat(terminal.run("capture-pane", "-p", "-S", "-"))
+          .contains(VERDICT, "etcd-probe check");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void restoresTheTerminalOnSigterm() throws Exception {
+    try (Tmux terminal = new Tmux(scratch, "demo")) {
+      terminal.awaitText("MEMBER");
+      assertThat(terminal.variable("alternate_on")).isEqualTo("1");
+
+      terminal.terminate();
+      assertRestored(terminal);
+      assertThat(terminal.run("capture-pane", "-p", "-S", "-")).contains("MEMBER");
+    }
+  }
+
+  private static void assertRestored(Tmux terminal) throws IOException {
+    assertThat(terminal.awaitText("exit status"))
+        .contains("restored, exit status 0")
+        .doesNotContain("q quit");
+    assertThat(terminal.variable("alternate_on")).isEqualTo("0");
+    assertThat(terminal.variable("cursor_flag")).isEqualTo("1");
+  }
+
+  @Concurrent
+  @Test
+  void printsLinesInAPipeWithoutLoadingTheTerminalLibrary() throws Exception {
+    Path classes = scratch.resolve("classes");
+    ProbeProcess.Result result =
+        ProbeProcess.start(
+                scratch, List.of("env", "_JAVA_OPTIONS=-Xlog:class+load:file=" + classes), "demo")
+            .await();
+
+    assertThat(result.status()).as(result.text()).isZero();
+    assertThat(result.out())
+        .startsWith("RECORDING")
+        .contains(
+            "Z OK All 3 members are healthy", "Z CRITICAL m2: disk stalls", "etcd-probe check")
+        .doesNotContain("\u001b");
+    assertThat(classes).content().contains("DemoCommand").doesNotContain("org.jline");
+  }
+}
