@@ -43,7 +43,7 @@ public record Page(Appendable out, Style style) {
   /** Writes the first line of a result: the status word, then the subject and the reason. */
   public void verdict(WatchStatus status, String reason) {
     String word = status.name();
-    begun(style.status(status, word), word.length(), "  " + reason);
+    beside(style.status(status, word), word.length(), 2, reason);
   }
 
   /**

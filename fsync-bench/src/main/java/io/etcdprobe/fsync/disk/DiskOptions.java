@@ -5,6 +5,7 @@ import io.etcdprobe.core.disk.CopiedLoad;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.WritePattern;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,33 @@ public record DiskOptions(
 
   /** etcd's largest request: 1.5 MiB (embed/config.go, DefaultMaxRequestBytes). */
   public static final int MAX_SIZE = 1_572_864;
+
+  /** The default number of proposals per second. */
+  public static final double DEFAULT_RATE = 150;
+
+  /** The default payload of a proposal, in bytes, as in the well-known fio recipe. */
+  public static final int DEFAULT_SIZE = 2300;
+
+  /** Returns the options for etcd's write pattern at the default load, without a burst. */
+  public static DiskOptions paced(
+      Path directory, Duration duration, Duration warmup, ElectionTiming timing) {
+    long nanos = duration.toNanos();
+    return new DiskOptions(
+        directory,
+        WritePattern.ETCD,
+        DEFAULT_RATE,
+        DEFAULT_SIZE,
+        nanos,
+        nanos,
+        0,
+        warmup.toNanos(),
+        true,
+        timing,
+        3,
+        DiskBounds.defaults(timing),
+        null,
+        false);
+  }
 
   /** The same options for {@code enoughNanos} at most. */
   DiskOptions shortened() {

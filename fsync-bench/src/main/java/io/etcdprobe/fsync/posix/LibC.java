@@ -68,6 +68,8 @@ final class LibC {
   /** In glibc from 2.27 on. */
   static final Function MEMFD_CREATE = new Function("memfd_create", 319, 279);
 
+  static final Function ADJTIMEX = new Function("adjtimex");
+
   static final Function MMAP = new Function("mmap");
   static final Function MUNMAP = new Function("munmap");
   static final Function SOCKET = new Function("socket");

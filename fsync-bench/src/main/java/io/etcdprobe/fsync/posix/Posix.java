@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import org.jspecify.annotations.Nullable;
 
 /** System calls for the process and the thread, apart from files. */
 public final class Posix {
@@ -14,7 +15,26 @@ public final class Posix {
 
   private static final int SIGHUP = 1;
 
+  /** The clock state of adjtimex(2) for a clock that is not synchronized. */
+  private static final int TIME_ERROR = 5;
+
+  /** The size of struct timex on 64-bit Linux. */
+  private static final int TIMEX_BYTES = 208;
+
   private Posix() {}
+
+  /**
+   * Returns whether a time service keeps the system clock synchronized, as {@code timedatectl}
+   * shows it. Returns null if a sandbox forbids adjtimex(2).
+   */
+  public static @Nullable Boolean clockSynchronized() {
+    try (Arena arena = Arena.ofConfined()) {
+      // With all modes zero, the call only reads.
+      int state =
+          (int) LibC.ADJTIMEX.call(LibC.newState(), arena.allocate(TIMEX_BYTES, 8).address());
+      return state < 0 ? null : (Boolean) (state != TIME_ERROR);
+    }
+  }
 
   /**
    * Gives SIGHUP a handler that does nothing. The JVM refuses to handle a signal that is ignored,

@@ -17,19 +17,26 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.fleet.FleetWatch;
 import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.LocalEtcd;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.ClusterChecklist;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -126,6 +133,9 @@ public final class CheckCommand extends ProbeCommand {
     if (sidecar != null) {
       allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
     }
+    if (duration != null && duration.isZero()) {
+      throw new UsageException("--duration 0 measures nothing. Try 10s.");
+    }
     if (duration != null) {
       new OutputAudience(format.get())
           .checkTime(duration, "Use --duration 3s, or better --sidecar.");
@@ -149,19 +159,52 @@ public final class CheckCommand extends ProbeCommand {
 
   private CheckReport check(ClusterCheck check) throws Exception {
     Settings settings = cluster.settings();
+    LocalEtcd etcd = settings.local();
+    // In a container, etcd can be reachable although its process is not visible.
+    if (!settings.endpointsGiven()
+        && (etcd == null || !etcd.running())
+        && !listens(AccessOptions.uris(settings).getFirst())) {
+      return etcd == null ? checkMachine() : MachineCheck.stopped(etcd, tool(), Instant.now());
+    }
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
         duration != null ? duration : format.get() == Format.npd ? OutputAudience.HURRY : LONGEST;
-    return check
-        .run(cluster, settings, longest)
-        .report(tool(), "at " + AccessOptions.uris(settings).getFirst().getAuthority());
+    return check.run(cluster, settings, longest).report(tool(), place(settings));
+  }
+
+  private CheckReport checkMachine() throws UsageException, ProbeException {
+    // A monitor or a script that expects a member must not get an OK for an empty machine.
+    if (localOnly() || new OutputAudience(format.get()).monitors()) {
+      throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
+    }
+    return MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
+  }
+
+  private static boolean listens(URI endpoint) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), 1000);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  private static String place(Settings settings) throws UsageException {
+    LocalEtcd etcd = settings.local();
+    Path data = etcd == null ? null : etcd.dataDirectory();
+    if (etcd == null || data == null || !etcd.running()) {
+      return " at " + AccessOptions.uris(settings).getFirst().getAuthority();
+    }
+    return (etcd.distribution().isEmpty() ? "" : " (" + etcd.distribution() + ")")
+        + ", data in "
+        + data;
   }
 
   private CheckReport ask(String address) throws Exception {
     SidecarVerdict verdict =
         SidecarAddress.ask(address, cluster.access(), SidecarHttp.OLDEST, false);
     return new ClusterChecklist(localOnly() ? verdict.local() : verdict.watch())
-        .report(tool(), "through the sidecar at " + address);
+        .report(tool(), " through the sidecar at " + address);
   }
 
   private int check(Path clusters) throws Exception {

@@ -67,8 +67,6 @@ import picocli.CommandLine.Spec;
     options = {"--duration", "--no-burst", "--like", "--output", "--format"})
 public final class DiskCommand extends ProbeCommand {
 
-  private static final double ETCD_RATE = 150;
-  private static final int SIZE = 2300;
   private static final int MEMBERS = 3;
 
   /** Decides also where one or two commits were slow. */
@@ -248,7 +246,7 @@ public final class DiskCommand extends ProbeCommand {
     }
     int bytes =
         size == null
-            ? SIZE
+            ? DiskOptions.DEFAULT_SIZE
             : upTo(DiskOptions.MAX_SIZE, "--size", size, " bytes", "etcd's largest request");
     long nanos = checkedDuration();
     long writes = checkedCount();
@@ -283,7 +281,9 @@ public final class DiskCommand extends ProbeCommand {
         target,
         pattern,
         copied != null ? copied.ratePerSecond() : ratePerSecond(),
-        copied != null && size == null ? copied.sizeBytes(SIZE, DiskOptions.MAX_SIZE) : bytes,
+        copied != null && size == null
+            ? copied.sizeBytes(DiskOptions.DEFAULT_SIZE, DiskOptions.MAX_SIZE)
+            : bytes,
         nanos,
         enoughNanos(nanos),
         writes,
@@ -315,7 +315,9 @@ public final class DiskCommand extends ProbeCommand {
   }
 
   private double ratePerSecond() {
-    return rate != null ? rate : pattern == WritePattern.ETCD ? ETCD_RATE : RateText.MAX;
+    return rate != null
+        ? rate
+        : pattern == WritePattern.ETCD ? DiskOptions.DEFAULT_RATE : RateText.MAX;
   }
 
   /**

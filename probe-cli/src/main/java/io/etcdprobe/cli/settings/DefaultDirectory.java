@@ -42,8 +42,13 @@ public record DefaultDirectory(
               existing,
               false,
               null,
-              "No etcd found. Measuring " + existing + ", because etcd would use " + future)
-          : current("etcd would use " + future + ", which we can't write to. Run with sudo for that");
+              "Testing "
+                  + existing
+                  + (existing.equals(future)
+                      ? ", where etcd would live"
+                      : ", the disk for " + future))
+          : current(
+              "etcd would use " + future + ", which we can't write to. Run with sudo for that");
     }
     LocalEtcd etcd = found.etcd();
     Path directory = etcd.usableWalDirectory();
@@ -52,13 +57,15 @@ public record DefaultDirectory(
             directory,
             etcd.running(),
             etcd.timing(),
-            OneLine.of("Found " + etcd.name() + ". Measuring its disk in " + directory))
+            OneLine.of("Found " + etcd.name() + ". Testing its disk in " + directory))
         : current(
-            "we can't write to the disk of " + etcd.name() + ". Run with sudo, or pass a directory");
+            "we can't write to the disk of "
+                + etcd.name()
+                + ". Run with sudo, or pass a directory");
   }
 
   private static DefaultDirectory current(String reason) {
     return new DefaultDirectory(
-        Path.of("."), false, null, "Measuring the current directory, because " + reason);
+        Path.of("."), false, null, "Testing the current directory, because " + reason);
   }
 }

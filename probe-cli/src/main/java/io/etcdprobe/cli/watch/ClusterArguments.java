@@ -41,6 +41,11 @@ public final class ClusterArguments {
     return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
   }
 
+  /** Returns the options for the heartbeat interval and the election timeout. */
+  public TimingOptions timing() {
+    return timing;
+  }
+
   boolean namesKeys() throws UsageException {
     return !cluster.isOn(ClusterOptions.NO_KEYS);
   }

@@ -69,7 +69,7 @@ class LocalEtcdIT {
     assertThat(result.status()).as(result.err()).isZero();
     assertThat(result.errLines())
         .contains(
-            "Found etcd (Debian package). Measuring its disk in /var/lib/etcd",
+            "Found etcd (Debian package). Testing its disk in /var/lib/etcd",
             "Found etcd (Debian package) at http://localhost:2379, data in /var/lib/etcd/default");
   }
 
@@ -149,10 +149,10 @@ class LocalEtcdIT {
         """
             .formatted(RKE2_SERVER));
     return """
-        mkdir -p /var/lib/rancher/rke2
-        cp -r %s %2$s
-        start /var/lib/bin/etcd --config-file=%2$s/db/etcd/config
-        """
+    mkdir -p /var/lib/rancher/rke2
+    cp -r %s %2$s
+    start /var/lib/bin/etcd --config-file=%2$s/db/etcd/config
+    """
         .formatted(files, RKE2_SERVER);
   }
 

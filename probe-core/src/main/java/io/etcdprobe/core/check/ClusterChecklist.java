@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
@@ -18,8 +19,8 @@ import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ public record ClusterChecklist(
   /**
    * Returns the result.
    *
-   * @param place where the cluster is, such as {@code at 10.0.0.1:2379}; may be empty
+   * @param place follows the version in the subject, such as " at 10.0.0.1:2379"; may be empty
    */
   public CheckReport report(Tool tool, String place) {
     List<Item> items = TOPICS.stream().map(this::item).toList();
@@ -72,48 +73,83 @@ public record ClusterChecklist(
         tool,
         watch.time(),
         watch.status(),
-        lead.map(this::problems).orElseGet(() -> headline.title() + gaps(items)),
+        lead.map(this::problems).orElseGet(() -> withoutProblem(headline, items)),
         subject(place),
         items,
         lead.map(Finding::impact).orElse(""),
-        lead.map(Finding::advice).orElseGet(this::withoutProblem),
+        lead.map(Finding::advice).orElseGet(this::nextWithoutProblem),
         watch,
         null);
   }
 
-  /** Names the lead finding, and one more if there is one. */
+  /** Names the lead finding's cause with all its members, and then one more cause. */
   private String problems(Finding lead) {
-    List<Finding> others =
-        watch.findings().stream()
-            .filter(found -> found.severity() != Severity.INFO && !found.equals(lead))
-            .toList();
-    return Headline.title(lead)
-        + switch (others.size()) {
-          case 0 -> "";
-          case 1 -> ". " + Headline.title(others.getFirst());
-          default ->
-              ". " + Headline.title(others.getFirst()) + " (and " + (others.size() - 1) + " more)";
-        };
+    List<Finding> problems =
+        watch.findings().stream().filter(found -> found.severity() != Severity.INFO).toList();
+    List<List<Finding>> causes =
+        byCause(Stream.concat(Stream.of(lead), problems.stream()).distinct().toList());
+    String named =
+        causes.stream().limit(2).map(ClusterChecklist::title).collect(Collectors.joining(". "));
+    return causes.size() > 2 ? named + " (and " + (causes.size() - 2) + " more)" : named;
   }
 
-  private String gaps(List<Item> items) {
+  private static String title(List<Finding> same) {
+    return same.size() == 1
+        ? Headline.title(same.getFirst())
+        : members(same) + ": " + same.getFirst().cause().text();
+  }
+
+  private static String members(List<Finding> findings) {
+    return findings.stream().map(Finding::member).sorted().collect(Collectors.joining(", "));
+  }
+
+  /** Groups findings by cause, and keeps their order. */
+  private static List<List<Finding>> byCause(List<Finding> findings) {
+    return List.copyOf(
+        findings.stream()
+            .collect(Collectors.groupingBy(Finding::cause, LinkedHashMap::new, Collectors.toList()))
+            .values());
+  }
+
+  /** Returns the text of the first finding of each cause, and names the other members with it. */
+  private static String texts(List<Finding> findings) {
+    return byCause(findings).stream().map(ClusterChecklist::text).collect(Collectors.joining("; "));
+  }
+
+  private static String text(List<Finding> same) {
+    Finding first = same.getFirst();
+    if (same.stream().map(Finding::text).distinct().count() > 1) {
+      return first.member()
+          + ": "
+          + first.text()
+          + " (also "
+          + members(same.subList(1, same.size()))
+          + ")";
+    }
+    return first.member().equals(Finding.CLUSTER)
+        ? first.text()
+        : members(same) + ": " + first.text();
+  }
+
+  /** Calls the members healthy only if every row was measured. */
+  private String withoutProblem(Headline headline, List<Item> items) {
     List<String> unknown =
         items.stream()
             .filter(item -> item.status() == UNKNOWN)
             .map(item -> item.topic().title())
             .toList();
     return unknown.isEmpty() || watch.status() != OK
-        ? ""
-        : ", as far as was seen. Unknown: " + String.join(", ", unknown);
+        ? headline.title()
+        : "No problem found. Still unknown: " + String.join(", ", unknown);
   }
 
-  private String withoutProblem() {
+  private String nextWithoutProblem() {
     if (!unconfirmed.isEmpty() || watch.status() == UNKNOWN) {
       return "Run the same command with --duration 1m, to check for longer.";
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
       return "To see the disks, pass --metrics-endpoints, or run on each member: `sudo etcd-probe"
-                 + " check`";
+          + " check`";
     }
     return watch.findings().stream().findFirst().map(Finding::advice).orElse("");
   }
@@ -122,9 +158,17 @@ public record ClusterChecklist(
     int members = Math.max(watch.known(), watch.cluster().size() + watch.cluster().learners());
     return "Found etcd"
         + (versions().isEmpty() ? "" : " " + versions())
-        + (place.isEmpty() ? "" : " " + place)
+        + place
         + ", "
-        + count(members, "member");
+        + count(members, "member")
+        + apiServers();
+  }
+
+  private String apiServers() {
+    List<ApiServer> servers = watch.cluster().apiServers();
+    return servers == null
+        ? ""
+        : ", " + count((int) servers.stream().filter(ApiServer::alive).count(), "API server");
   }
 
   private Item item(Topic topic) {
@@ -139,26 +183,14 @@ public record ClusterChecklist(
       return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
     }
     Item measured = measured(topic);
-    return all.isEmpty()
+    // Notices would distract from a problem elsewhere.
+    return all.isEmpty() || watch.status() != OK
         ? measured
         : new Item(topic, measured.status(), measured.text() + ". Note: " + texts(all));
   }
 
   private static List<Finding> about(Topic topic, List<Finding> findings) {
     return findings.stream().filter(found -> Topic.of(found.cause()) == topic).toList();
-  }
-
-  /** Joins the findings' texts. Members with the same text share it. */
-  private static String texts(List<Finding> findings) {
-    Map<String, List<String>> members = new LinkedHashMap<>();
-    findings.forEach(
-        found -> members.computeIfAbsent(found.text(), _ -> new ArrayList<>()).add(found.member()));
-    return members.entrySet().stream()
-        .map(same ->
-            same.getValue().equals(List.of(Finding.CLUSTER))
-                ? same.getKey()
-                : String.join(", ", same.getValue()) + ": " + same.getKey())
-        .collect(Collectors.joining("; "));
   }
 
   private Item measured(Topic topic) {
@@ -234,9 +266,9 @@ public record ClusterChecklist(
     return new Item(
         Topic.CPU,
         OK,
-        "no pauses"
+        (about(Topic.CPU, watch.findings()).isEmpty() ? "no pauses" : "minor delays")
             + (steal == null
-                ? "; steal is not visible from here"
+                ? "; steal not visible from here"
                 : ", " + FigureText.percent(steal) + " steal on this node"));
   }
 
@@ -270,14 +302,18 @@ public record ClusterChecklist(
             .filter(Objects::nonNull)
             .mapToLong(Long::longValue)
             .max();
-    return read.isPresent()
+    // A slow read may be due to a disk or a CPU, so it says nothing about the network.
+    return read.isPresent() && read.getAsLong() < ElectionTiming.DEFAULT.heartbeatNanos()
         ? new Item(
             Topic.NETWORK,
             OK,
-            "quorum reads take "
+            "round trip under "
                 + FigureText.nanos((double) read.getAsLong())
-                + "; loss is not visible from here")
-        : new Item(Topic.NETWORK, UNKNOWN, "not measured, because no quorum read succeeded");
+                + "; loss not visible from here")
+        : new Item(
+            Topic.NETWORK,
+            UNKNOWN,
+            "not visible from here" + (read.isPresent() ? " while requests are slow" : ""));
   }
 
   private Item database() {
@@ -328,10 +364,9 @@ public record ClusterChecklist(
             .map(MemberReport::timing)
             .filter(Objects::nonNull)
             .min(Comparator.comparing(MemberTiming::origin));
-    String text = timing.map(ClusterChecklist::timing).orElse("timing not visible");
-    return versions().isEmpty()
-        ? new Item(Topic.SETTINGS, UNKNOWN, "no member reported its version")
-        : new Item(Topic.SETTINGS, OK, text);
+    String text = timing.map(ClusterChecklist::timing).orElse("timing not visible from here");
+    return new Item(
+        Topic.SETTINGS, timing.filter(known -> !known.assumed()).isPresent() ? OK : UNKNOWN, text);
   }
 
   private static String timing(MemberTiming known) {
@@ -341,7 +376,7 @@ public record ClusterChecklist(
       case CONFIGURED -> "heartbeat " + heartbeat + ", election timeout " + election;
       case GIVEN -> "heartbeat " + heartbeat + ", election timeout " + election + " (as given)";
       case MEASURED -> "election timeout about " + election;
-      case ASSUMED -> "timing not visible, so etcd's defaults are assumed";
+      case ASSUMED -> "timing not visible from here";
     };
   }
 

@@ -1,0 +1,184 @@
+package io.etcdprobe.export.text.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.ClusterChecklist;
+import io.etcdprobe.core.check.MachineChecklist;
+import io.etcdprobe.core.check.MachineReading;
+import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.CertificateExpiry;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.export.Golden;
+import io.etcdprobe.export.Reports;
+import io.etcdprobe.export.WatchReports;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.json.ResultObject;
+import io.etcdprobe.export.report.Report;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.disk.DiskAdvice;
+import io.etcdprobe.testing.RecordBuilder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CheckTextTest {
+
+  private static final Tool TOOL = Tool.version("0.1.0");
+  private static final Style SCREEN = new Style(false, true, 80);
+
+  static Stream<Arguments> results() {
+    MachineReading node = new MachineReading(4, 0.0, 70_000_000_000L);
+    Instant expires = WatchReports.NOW.plus(Duration.ofDays(300));
+    CertificateExpiry certificate =
+        new CertificateExpiry("m1", "server", expires.minus(Duration.ofDays(30)), expires);
+    return Stream.of(
+        Arguments.of(
+            "check-healthy",
+            new ClusterChecklist(
+                    RecordBuilder.from(WatchReports.healthy())
+                        .with("certificates", List.of(certificate))
+                        .build(),
+                    List.of(),
+                    node)
+                .report(TOOL, " (kubeadm), data in /var/lib/etcd")),
+        Arguments.of("check-faulty", cluster(WatchReports.troubled())),
+        Arguments.of("check-disks-not-visible", cluster(WatchReports.unseen())),
+        Arguments.of("check-machine-healthy", machine(Reports.healthy(), true)),
+        Arguments.of("check-machine-faulty", machine(Reports.stalling(), false)));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("results")
+  void fitsOneScreen(String name, CheckReport report) {
+    String text = render(report, SCREEN);
+
+    Golden.assertMatches(name + ".txt", text);
+    Golden.assertFitsScreen(text);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("results")
+  void survivesJsonAndBecomesAReport(String name, CheckReport report) throws Exception {
+    ResultObject saved =
+        ResultObject.parse(DocumentType.CHECK.line(report).getBytes(StandardCharsets.UTF_8));
+
+    assertThat(render(DocumentType.CHECK.read(saved), SCREEN)).isEqualTo(render(report, SCREEN));
+    Report page = new Report().add(name + ".json", saved);
+    assertThat(page.html()).contains(report.status().name() + ":", "CPU");
+    assertThat(page.markdown().lines().findFirst().orElseThrow()).contains(report.status().name());
+  }
+
+  @ParameterizedTest
+  @EnumSource(Cause.class)
+  void showsEveryCauseInTheFirstLineAndInOneRow(Cause cause) {
+    Finding finding =
+        new Finding(
+            "m1",
+            cause,
+            Severity.CRITICAL,
+            WatchReports.NOW,
+            "the details",
+            List.of(),
+            cause.advice("m1"));
+    CheckReport report =
+        cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
+
+    assertThat(render(report, SCREEN)).startsWith("CRITICAL  m1: " + cause.text());
+    assertThat(report.items())
+        .filteredOn(item -> item.status() == WatchStatus.CRITICAL)
+        .extracting(Item::text)
+        .containsExactly("m1: the details");
+  }
+
+  @Test
+  void marksNoRowOkWhenNoMemberResponds() {
+    assertThat(cluster(WatchReports.blind()).items())
+        .extracting(Item::status)
+        .containsOnly(WatchStatus.UNKNOWN);
+  }
+
+  @Test
+  void doesNotMarkARowOkWhileARuleSuspectsAProblem() {
+    CheckReport report =
+        new ClusterChecklist(WatchReports.healthy(), List.of(WatchReports.stalls()), null)
+            .report(TOOL, "");
+
+    assertThat(report.items())
+        .contains(
+            new Item(
+                Topic.DISK,
+                WatchStatus.UNKNOWN,
+                "not confirmed: m2: " + WatchReports.stalls().text()));
+    assertThat(report.headline()).contains("Disk");
+    assertThat(report.next()).contains("--duration 1m");
+  }
+
+  @Test
+  void doesNotPassAMachineWithoutADiskMeasurement() {
+    assertThat(machine(Reports.empty(), true).status()).isEqualTo(WatchStatus.UNKNOWN);
+  }
+
+  @Test
+  void warnsOfAClockThatIsNotSynchronized() {
+    CheckReport report = machine(Reports.healthy(), false);
+
+    assertThat(render(report, SCREEN))
+        .startsWith("WARNING  The clock is not synchronized")
+        .contains("timedatectl");
+  }
+
+  @Test
+  void printsNoControlCharactersFromNames() {
+    CheckReport report = cluster(WatchReports.hostile());
+
+    assertThat(render(report, SCREEN).replace("\n", "")).doesNotContainPattern("\\p{C}");
+  }
+
+  @Test
+  void shortensLongRowsUnlessVerbose() {
+    String text = "word ".repeat(200) + "end";
+    Finding finding =
+        new Finding(
+            "m1", Cause.QUOTA, Severity.WARNING, WatchReports.NOW, text, List.of(), "Compact.");
+    CheckReport report =
+        cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
+
+    Golden.assertFitsScreen(render(report, SCREEN));
+    assertThat(render(report, SCREEN)).contains("-v)").doesNotContain(" end");
+    assertThat(render(report, new Style(false, true, 80, true))).contains(" end");
+  }
+
+  private static CheckReport cluster(WatchReport watch) {
+    return new ClusterChecklist(watch).report(TOOL, " at 10.0.0.1:2379");
+  }
+
+  private static CheckReport machine(DiskReport disk, boolean synchronizedClock) {
+    return new MachineChecklist(disk, synchronizedClock)
+        .report(
+            "No etcd found, so this machine was checked as a future member",
+            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)),
+            "sudo etcd-probe disk");
+  }
+
+  private static String render(CheckReport report, Style style) {
+    StringBuilder text = new StringBuilder();
+    CheckText.render(report, style, ZoneOffset.UTC, text);
+    return text.toString();
+  }
+}

@@ -1,0 +1,121 @@
+package io.etcdprobe.cli.check;
+
+import io.etcdprobe.cli.common.StopSignals;
+import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.settings.DefaultDirectory;
+import io.etcdprobe.cli.settings.LocalEtcd;
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.MachineChecklist;
+import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.DiskObserver;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.export.text.disk.DiskAdvice;
+import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.disk.DiskOptions;
+import io.etcdprobe.fsync.disk.DiskRun;
+import io.etcdprobe.fsync.host.HostStateReader;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.posix.Posix;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a machine on which no etcd runs. */
+final class MachineCheck {
+
+  private static final Duration DURATION = Duration.ofSeconds(5);
+  private static final Duration WARM_UP = Duration.ofMillis(300);
+
+  private MachineCheck() {}
+
+  /**
+   * Runs a short disk test where etcd would keep its data, and reads the CPU and clock state.
+   *
+   * @param duration of the disk test; null for the default
+   * @throws ProbeException if the directory cannot be measured
+   */
+  static CheckReport run(@Nullable Duration duration, ElectionTiming timing) throws ProbeException {
+    DefaultDirectory directory = DefaultDirectory.find();
+    DiskReport disk =
+        measure(
+            DiskOptions.paced(
+                directory.path(), duration == null ? DURATION : duration, WARM_UP, timing));
+    String subject =
+        "No etcd found, so this machine was checked as a future member. " + directory.reason();
+    return new MachineChecklist(disk, Posix.clockSynchronized())
+        .report(
+            subject,
+            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)),
+            "sudo etcd-probe disk");
+  }
+
+  private static DiskReport measure(DiskOptions options) throws ProbeException {
+    try (DiskRun run = DiskRun.open(options, Version.number())) {
+      StopSignals.handle(run::stop, run::removeFiles);
+      run.notices().forEach(notice -> System.err.println("etcd-probe: " + notice));
+      DiskReport report = run.measure(DiskObserver.NONE);
+      String left = run.removeFiles();
+      if (left != null) {
+        System.err.println("etcd-probe: " + left);
+      }
+      return report;
+    }
+  }
+
+  /** Returns the result for a member whose process has exited. It writes nothing. */
+  static CheckReport stopped(LocalEtcd etcd, Tool tool, Instant now) {
+    List<CheckReport.Item> items = new ArrayList<>();
+    items.add(
+        new CheckReport.Item(
+            Topic.QUORUM,
+            WatchStatus.CRITICAL,
+            "this node's member is down; the others were not checked"));
+    Path directory = etcd.usableWalDirectory();
+    if (directory != null) {
+      items.add(volume(directory));
+    }
+    return new CheckReport(
+        tool,
+        now,
+        WatchStatus.CRITICAL,
+        "etcd is not running on this node",
+        etcd.summary(),
+        items,
+        "The cluster has one member less. If that leaves no quorum, all writes fail.",
+        "Find out why etcd exited: `"
+            + etcd.logCommand()
+            + "` To check the other members, run this on one of their nodes: `sudo etcd-probe"
+            + " check`",
+        null,
+        null);
+  }
+
+  /** Reads the free space, because a full volume is a common reason for etcd to exit. */
+  private static CheckReport.Item volume(Path directory) {
+    try {
+      HostReading.Volume volume = new HostStateReader(directory).read().volume();
+      Long usable = volume.usableBytes();
+      if (usable == null) {
+        return new CheckReport.Item(Topic.FILESYSTEM, WatchStatus.UNKNOWN, "it reports no size");
+      }
+      String text =
+          volume.readOnly() ? "mounted read-only" : FigureText.bytes((double) usable) + " free";
+      return new CheckReport.Item(
+          Topic.FILESYSTEM,
+          usable < TargetInspector.LEAST_BYTES ? WatchStatus.WARNING : WatchStatus.OK,
+          text);
+    } catch (IOException unreadable) {
+      return new CheckReport.Item(
+          Topic.FILESYSTEM, WatchStatus.UNKNOWN, "cannot be read: " + unreadable.getMessage());
+    }
+  }
+}

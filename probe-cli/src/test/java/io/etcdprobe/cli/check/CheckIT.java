@@ -1,0 +1,132 @@
+package io.etcdprobe.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Smoke;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code check} on a real cluster, and on machines without a running etcd. */
+class CheckIT {
+
+  @TempDir Path scratch;
+
+  @Smoke
+  @ResourceLock(Concurrent.MACHINE)
+  @Test
+  void printsTheChecklistOfAHealthyClusterOnOneScreen() throws Exception {
+    EtcdBuild.onPath().require();
+    Result result =
+        ProbeProcess.onceHealthy(
+            "check", "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0));
+
+    assertThat(result.out()).startsWith("OK  All 3 members are healthy");
+    assertThat(result.text())
+        .contains(
+            "OK Quorum 3 of 3 members up", "steal on this node", "OK Network round trip up to ");
+    assertThat(result.out().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    assertThat(result.err()).isEmpty();
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @CsvSource({"a.html,<h3", "a.md,| Quorum |", "a.json,etcd-probe/check/v1"})
+  void savesTheFormatThatTheExtensionNames(String name, String expected) throws Exception {
+    EtcdBuild.onPath().require();
+    Path file = scratch.resolve(name);
+
+    ProbeProcess.inside(
+        "check",
+        "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0),
+        "--output=" + file);
+
+    assertThat(file).content().contains(expected, "m1");
+  }
+
+  @Test
+  void leavesNoFileWithoutAResult() {
+    Path file = scratch.resolve("a.html");
+
+    Result result = ProbeProcess.inside("check", "--endpoints=127.0.0.1:1", "--output=" + file);
+
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.errLines()).hasSize(1);
+    assertThat(file).doesNotExist();
+  }
+
+  @Concurrent
+  @Test
+  void checksAMachineWithoutEtcdAndLeavesNothing() throws Exception {
+    Path varLib = Files.createDirectory(scratch.resolve("lib"));
+
+    Result result = onEmptyMachine(varLib, "check");
+
+    assertThat(result.text())
+        .contains(
+            "No etcd found", "/var/lib", " Disk ", " File system ", " CPU ", " Clock ", "Next");
+    assertThat(result.out()).startsWith(WatchStatus.values()[result.status()] + "  ");
+    assertThat(result.out().lines()).hasSizeLessThan(24);
+    assertThat(result.err()).isEmpty();
+    assertThat(varLib).isEmptyDirectory();
+  }
+
+  @Concurrent
+  @Test
+  void doesNotTellAMonitorThatAMachineWithoutEtcdIsOk() throws Exception {
+    Result result =
+        onEmptyMachine(Files.createDirectory(scratch.resolve("lib")), "check", "--format=nagios");
+
+    assertThat(result.out()).startsWith("UNKNOWN: no etcd found on this machine");
+    assertThat(result.status()).isEqualTo(3);
+  }
+
+  @Concurrent
+  @Test
+  void reportsAMemberThatHasStopped() throws Exception {
+    EtcdBuild.onPath().require();
+    Path varLib = Files.createDirectory(scratch.resolve("lib"));
+    Path etcd = Files.createDirectory(varLib.resolve("etcd"));
+    try (EtcdCluster cluster = new EtcdCluster(etcd, 1)) {
+      cluster.member(0).kill();
+      Files.move(etcd.resolve("m1"), etcd.resolve("default"));
+
+      Result result = onEmptyMachine(varLib, "check");
+
+      assertThat(result.out())
+          .startsWith("CRITICAL  etcd is not running on this node")
+          .contains("journalctl");
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
+
+  /** Runs a command where no other process or listener is visible, with this as /var/lib. */
+  private Result onEmptyMachine(Path varLib, String... arguments) throws Exception {
+    Require.root();
+    List<String> machine =
+        List.of(
+            "unshare",
+            "--pid",
+            "--net",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            "-c",
+            "mount --bind \"$0\" /var/lib && exec \"$@\"",
+            varLib.toString());
+    return ProbeProcess.start(scratch, machine, arguments).await();
+  }
+}

@@ -1,0 +1,189 @@
+package io.etcdprobe.core.check;
+
+import static io.etcdprobe.core.finding.WatchStatus.CRITICAL;
+import static io.etcdprobe.core.finding.WatchStatus.OK;
+import static io.etcdprobe.core.finding.WatchStatus.UNKNOWN;
+import static io.etcdprobe.core.finding.WatchStatus.WARNING;
+
+import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.disk.Bound;
+import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.Reason;
+import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.Thresholds;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a machine as a future etcd member, from a disk test of a few seconds.
+ *
+ * <p>That is enough for the p99 of the WAL's fdatasync. It is too short for the database's commits,
+ * and does not measure the write rate, so those two count only if they already fail.
+ *
+ * @param disk the disk test
+ * @param clockSynchronized whether a time service sets the clock; null if unknown
+ */
+public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchronized) {
+
+  /** etcd's default quota of 2 GiB, and six WAL segments of 64 MB. */
+  private static final long NEEDED_BYTES = (2L << 30) + 6 * 64_000_000L;
+
+  /**
+   * What a result means, and what to do.
+   *
+   * @param impact what clients would notice; may be empty
+   * @param next with commands in backticks
+   */
+  public record Advice(String impact, String next) {}
+
+  private record Row(Item item, String headline, Advice advice) {}
+
+  /**
+   * Returns the result.
+   *
+   * @param subject says what was checked
+   * @param ofDisk the advice for the disk test's own verdict
+   * @param fullTest the command that qualifies the disk fully
+   */
+  public CheckReport report(String subject, Advice ofDisk, String fullTest) {
+    Advice qualify =
+        new Advice(
+            "",
+            "A short test misses rare stalls and IOPS limits. Before you install etcd, run the full"
+                + " test: `"
+                + fullTest
+                + "`");
+    Row speed = speed(ofDisk, qualify);
+    List<Row> rows = List.of(speed, fileSystem(), cpu(), clock());
+    Row lead = first(rows, CRITICAL).or(() -> first(rows, WARNING)).orElse(speed);
+    return new CheckReport(
+        disk.tool(),
+        disk.start(),
+        lead.item().status(),
+        lead.headline(),
+        subject,
+        rows.stream().map(Row::item).toList(),
+        lead.advice().impact(),
+        lead.advice().next()
+            + (speed.item().status() == UNKNOWN && !lead.equals(speed) ? " " + qualify.next() : ""),
+        null,
+        disk);
+  }
+
+  private static Optional<Row> first(List<Row> rows, WatchStatus status) {
+    return rows.stream().filter(row -> row.item().status() == status).findFirst();
+  }
+
+  private Row speed(Advice ofDisk, Advice qualify) {
+    List<Reason> reasons =
+        disk.verdict().reasons().stream().filter(reason -> reason.bound() != Bound.TARGET).toList();
+    Optional<Reason> problem =
+        reasons.stream()
+            .filter(reason -> reason.status().compareTo(Status.WARNING) >= 0)
+            .findFirst();
+    if (problem.isPresent()) {
+      WatchStatus status = WatchStatus.of(problem.get().status());
+      String headline =
+          switch (problem.get().bound()) {
+            case IO_ERROR -> "The disk returns errors";
+            case STALL -> "Disk writes stall";
+            default ->
+                status == CRITICAL
+                    ? "The disk is too slow for etcd"
+                    : "The disk is slower than etcd recommends";
+          };
+      return new Row(new Item(Topic.DISK, status, problem.get().text()), headline, ofDisk);
+    }
+    Optional<Reason> undecided =
+        reasons.stream()
+            .filter(reason ->
+                reason.status() == Status.UNKNOWN
+                    && (reason.bound() == Bound.WAL_FSYNC_P99 || reason.bound() == Bound.STALL))
+            .findFirst();
+    Optional<Reason.Decision> p99 =
+        reasons.stream()
+            .filter(reason -> reason.bound() == Bound.WAL_FSYNC_P99)
+            .findFirst()
+            .map(Reason::decision);
+    if (undecided.isPresent() || p99.isEmpty()) {
+      return new Row(
+          new Item(
+              Topic.DISK, UNKNOWN, undecided.map(Reason::text).orElse("no write was measured")),
+          "A short test can't tell whether the disk is fast enough",
+          qualify);
+    }
+    String text =
+        "fsync p99 %s (limit %s), slowest %s"
+            .formatted(
+                FigureText.nanos(p99.get().measured()),
+                FigureText.nanos(p99.get().limits().soft()),
+                FigureText.nanos((double) disk.latency(Phase.WAL_FSYNC).maxNanos()));
+    return new Row(
+        new Item(Topic.DISK, OK, text), "This machine passes the quick check for etcd", qualify);
+  }
+
+  private Row fileSystem() {
+    TargetFacts target = disk.target();
+    String facts =
+        "%s at %s, %s free"
+            .formatted(
+                target.fileSystem(),
+                target.mountPoint(),
+                FigureText.bytes((double) target.freeBytes()));
+    Optional<TargetWarning> problem =
+        disk.warnings().stream().filter(TargetWarning::judged).findFirst();
+    if (problem.isPresent()) {
+      return new Row(
+          new Item(Topic.FILESYSTEM, WARNING, problem.get().problem()),
+          "The file system does not suit etcd",
+          new Advice("", problem.get().advice()));
+    }
+    boolean small = target.totalBytes() > 0 && target.freeBytes() < NEEDED_BYTES;
+    return new Row(
+        new Item(Topic.FILESYSTEM, small ? WARNING : OK, facts),
+        "There is too little free space for etcd",
+        new Advice(
+            "etcd exits when its volume is full.",
+            "Free "
+                + FigureText.bytes((double) NEEDED_BYTES)
+                + " for the default quota and the WAL, or use a larger volume."));
+  }
+
+  private Row cpu() {
+    Double steal = disk.host().stealRatio();
+    int cpus = disk.host().cpus();
+    String text =
+        cpus
+            + (cpus == 1 ? " CPU, " : " CPUs, ")
+            + (steal == null ? "steal is not visible" : FigureText.percent(steal) + " steal");
+    WatchStatus status = steal == null ? UNKNOWN : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
+    return new Row(
+        new Item(Topic.CPU, status, text),
+        "The hypervisor takes CPU time from this machine",
+        new Advice(
+            "A leader that waits for a CPU sends its heartbeats late, which causes elections.",
+            "Move this VM to a host that is not overcommitted, or give it dedicated CPUs."));
+  }
+
+  private Row clock() {
+    Item item =
+        clockSynchronized == null
+            ? new Item(Topic.CLOCK, UNKNOWN, "its state is not visible in this sandbox")
+            : clockSynchronized
+                ? new Item(Topic.CLOCK, OK, "synchronized")
+                : new Item(Topic.CLOCK, WARNING, "not synchronized by a time service");
+    return new Row(
+        item,
+        "The clock is not synchronized",
+        new Advice(
+            "If clocks drift apart, members can reject new certificates, and their logs can't be"
+                + " compared.",
+            "Turn on a time service: `sudo timedatectl set-ntp true`"));
+  }
+}
