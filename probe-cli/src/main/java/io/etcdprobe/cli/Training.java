@@ -93,6 +93,7 @@ public final class Training {
               .start(() -> {
                 LockSupport.parkNanos(3_000_000_000L);
                 scrape(sidecar.listening());
+                run("check", "--sidecar=" + sidecar.listening());
                 sidecar.requestStop();
               });
       sidecar.run();

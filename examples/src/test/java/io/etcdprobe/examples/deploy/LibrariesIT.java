@@ -51,7 +51,7 @@ class LibrariesIT {
     assertThat(result.output())
         .contains("Authentication Enabled", "1 member answers", "member.log.zst")
         .containsPattern("member.log.xz: \\d+ ")
-        .doesNotContain("no linearizable-read", "the call failed", "java.lang");
+        .doesNotContain("no linearizable-read", "the request failed", "java.lang");
     assertThat(result.status()).as(result.output()).isZero();
   }
 

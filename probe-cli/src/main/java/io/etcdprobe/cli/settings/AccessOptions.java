@@ -196,7 +196,7 @@ public final class AccessOptions {
    */
   public static void checkConnection(Settings settings, MemberSources sources)
       throws InterruptedException, ProbeException, UsageException {
-    new ConnectionCheck(settings, sources).run(uris(settings));
+    new ConnectionCheck(settings, sources, uris(settings)).run();
   }
 
   /** Prints one line on standard error if the endpoint or certificates are the local member's. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Tells a wrong endpoint or a missing certificate from a member that is down. */
 final class ConnectionCheck {
 
-  /** How long to wait for other endpoints after the first response. A refusal comes at once. */
-  private static final Duration GRACE = Duration.ofMillis(500);
+  /** How long to wait for an unlisted endpoint after another one has responded. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final int PEER_PORT = 2380;
 
@@ -58,8 +58,7 @@ final class ConnectionCheck {
 
     boolean isFrom(MemberInfo member) {
       StatusReading answer = status.answer();
-      return LocalSettings.has(member.clientUrls(), url())
-          || (answer != null && answer.memberId().equals(member.id()));
+      return answer != null && answer.memberId().equals(member.id());
     }
 
     /** Returns the error without the endpoint and the method that it starts with. */
@@ -70,15 +69,17 @@ final class ConnectionCheck {
 
   private final Settings settings;
   private final MemberSources sources;
+  private final List<URI> given;
 
-  ConnectionCheck(Settings settings, MemberSources sources) {
+  ConnectionCheck(Settings settings, MemberSources sources, List<URI> given) {
+    this.given = given;
     this.settings = settings;
     this.sources = sources;
   }
 
   /** See {@link AccessOptions#checkConnection}. */
-  void run(List<URI> endpoints) throws ProbeException, InterruptedException {
-    List<Reply> replies = ask(endpoints);
+  void run() throws ProbeException, InterruptedException {
+    List<Reply> replies = ask(given);
     if (replies.stream().noneMatch(Reply::reached)
         && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
       LocalEtcd local = settings.local();
@@ -87,22 +88,25 @@ final class ConnectionCheck {
         return;
       }
       // The first connection of a process is slow on a busy machine.
-      replies = ask(endpoints);
+      replies = ask(given);
     }
     if (replies.stream().noneMatch(Reply::reached)) {
       throw new ProbeException(
           explain(replies.getFirst())
               + (replies.size() > 1 ? " The other endpoints failed too." : ""));
     }
+    if (!replies.stream().allMatch(Reply::reached) && members(replies).isEmpty()) {
+      // The request for the member list may have timed out for the same reason.
+      replies = ask(given);
+    }
     checkAgainstMembers(replies);
   }
 
   private void checkAgainstMembers(List<Reply> replies)
       throws ProbeException, InterruptedException {
-    List<MemberInfo> members =
-        replies.stream().map(Reply::members).max(Comparator.comparingInt(List::size)).orElseThrow();
+    List<MemberInfo> members = members(replies);
     for (Reply reply : replies) {
-      if (members.stream().anyMatch(each -> LocalSettings.has(each.clientUrls(), reply.url()))) {
+      if (isListed(reply.endpoint, members)) {
         continue;
       }
       for (MemberInfo member : members) {
@@ -115,7 +119,8 @@ final class ConnectionCheck {
                       member.clientUrls().getFirst()));
         }
       }
-      if (!reply.reached() && !members.isEmpty() && accountedFor(members, replies)) {
+      if (!reply.reached() && !members.isEmpty() && accountedFor(members, replies)
+          && !ask(List.of(reply.endpoint)).getFirst().reached()) {
         throw new ProbeException(
             "%s does not respond and is not a member of the cluster. Fix or remove it. The members are at %s."
                 .formatted(
@@ -134,18 +139,17 @@ final class ConnectionCheck {
   private boolean accountedFor(List<MemberInfo> members, List<Reply> replies)
       throws InterruptedException {
     // A password must not go in clear text to an address from the list.
-    boolean secure = replies.stream().allMatch(reply -> reply.url().secure());
+    boolean secure = given.stream().allMatch(endpoint -> ClientUrl.of(endpoint).secure());
     for (MemberInfo member : members) {
-      if (replies.stream().noneMatch(reply -> reply.isFrom(member))) {
+      if (replies.stream().noneMatch(reply -> reply.isFrom(member))
+          && given.stream().noneMatch(endpoint -> isListed(endpoint, List.of(member)))) {
         List<URI> urls =
             member.clientUrls().stream()
                 .filter(url -> ClientUrl.unusable(url) == null)
                 .filter(url -> !secure || ClientUrl.of(url).secure())
                 .map(URI::create)
                 .toList();
-        if (ask(urls).stream()
-            .map(reply -> reply.status.answer())
-            .noneMatch(status -> status != null && status.memberId().equals(member.id()))) {
+        if (ask(urls).stream().noneMatch(reply -> reply.isFrom(member))) {
           return false;
         }
       }
@@ -153,7 +157,22 @@ final class ConnectionCheck {
     return true;
   }
 
-  /** Asks all endpoints at once, and returns the replies that came in time, in their order. */
+  private static List<MemberInfo> members(List<Reply> replies) {
+    return replies.stream()
+        .map(Reply::members)
+        .max(Comparator.comparingInt(List::size))
+        .orElse(List.of());
+  }
+
+  private static boolean isListed(URI endpoint, List<MemberInfo> members) {
+    return members.stream()
+        .anyMatch(member -> LocalSettings.has(member.clientUrls(), ClientUrl.of(endpoint)));
+  }
+
+  /**
+   * Asks all endpoints at once, and returns their replies in the same order. It does not wait for
+   * an endpoint that another one lists as a member, because that one can't be mistyped.
+   */
   private List<Reply> ask(List<URI> endpoints) throws InterruptedException {
     BlockingQueue<Reply> queue = new LinkedBlockingQueue<>();
     for (URI endpoint : endpoints) {
@@ -161,7 +180,8 @@ final class ConnectionCheck {
       Thread.ofPlatform().daemon().name("connect").start(() -> queue.add(ask(endpoint, source)));
     }
     List<Reply> replies = new ArrayList<>();
-    while (replies.size() < endpoints.size()) {
+    List<URI> pending = new ArrayList<>(endpoints);
+    while (!pending.isEmpty()) {
       Reply next =
           replies.stream().anyMatch(Reply::reached)
               ? queue.poll(GRACE.toNanos(), TimeUnit.NANOSECONDS)
@@ -170,6 +190,8 @@ final class ConnectionCheck {
         break;
       }
       replies.add(next);
+      pending.remove(next.endpoint);
+      pending.removeIf(endpoint -> isListed(endpoint, members(replies)));
     }
     replies.sort(Comparator.comparingInt(reply -> endpoints.indexOf(reply.endpoint)));
     return replies;

@@ -101,7 +101,7 @@ class LikeIT {
   void shouldSayWhereThereIsNoLoadToCopy() throws Exception {
     String idle = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
 
-    assertRefused(like(idle), "there were no writes in the measured time");
+    assertRefused(like(idle), "there were no writes during the measurement");
   }
 
   @Test

@@ -139,7 +139,6 @@ class WatchIT {
           ProbeProcess.inside(
               "check",
               "--duration=8s",
-              "--timeout=1s",
               "--endpoints",
               cluster.url(0) + "," + nobody + ",http://no-such-host.invalid:2379");
 

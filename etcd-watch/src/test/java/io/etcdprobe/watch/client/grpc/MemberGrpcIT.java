@@ -187,7 +187,7 @@ class MemberGrpcIT {
   @Test
   void shouldTellThatThisMachineHasNoRoute() throws Exception {
     try (MemberGrpc member = member(URI.create("http://224.0.0.1:2379"), Asked.PATIENT)) {
-      assertThat(error(member.status(), Kind.NO_ROUTE).text()).contains("check its network");
+      assertThat(error(member.status(), Kind.NO_ROUTE).text()).contains("network is unreachable");
     }
   }
 

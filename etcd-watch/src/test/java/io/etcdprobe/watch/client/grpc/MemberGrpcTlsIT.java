@@ -136,7 +136,7 @@ class MemberGrpcTlsIT {
         Assertions.catchThrowableOfType(
             SourceException.class, () -> readOverHttp(access(pki, probe, name)));
     assertThat(fault.kind()).isEqualTo(Kind.TLS);
-    assertThat(fault).hasMessageContaining("certificate is not for");
+    assertThat(fault).hasMessageContaining("certificate is not valid for");
   }
 
   private static boolean readOverHttp(Access access) throws Exception {

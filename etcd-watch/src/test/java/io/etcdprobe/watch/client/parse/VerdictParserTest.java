@@ -112,8 +112,8 @@ public class VerdictParserTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "disk-slow|disk-moody|use the same version of etcd-probe for both",
-        "\"status\":\"warning\"|\"status\":\"odd\"|use the same version",
+        "disk-slow|disk-moody|Use the same version of etcd-probe for both",
+        "\"status\":\"warning\"|\"status\":\"odd\"|Use the same version",
         "sidecar/v1|sidecar/v2|is not from an etcd-probe sidecar",
         "\"term\":7|\"term\":99999999999999999999|is not from",
         "\"term\":7|\"term\":\"7\"|is not from",

@@ -130,7 +130,7 @@ class DiscoveryTest {
           assertThat(member.kind()).isEqualTo(UnwatchedMember.Kind.NO_ADDRESS);
           assertThat(member.reason())
               .startsWith("http://10.0.0.2:2379: it is not encrypted")
-              .contains("give it as an endpoint", "--advertise-client-urls");
+              .contains("Add it to --endpoints", "--advertise-client-urls");
         });
 
     assertThat(
