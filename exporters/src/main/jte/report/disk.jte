@@ -30,7 +30,7 @@
     @endfor
     @for(var note : chapter.notes())
       <div class="reason info">
-        <p><span class="badge">i Note</span> <bdi>${note.text()}</bdi></p>
+        <p><span class="badge">i Note</span> @template.report.advice(note.text())</p>
       </div>
     @endfor
   </div>
@@ -50,8 +50,8 @@
             <figcaption>
               Half took at most ${LatencyText.of(profile.quantileNanos(0.5))}, the longest (circle)
               ${LatencyText.of(profile.maxNanos())}.
-              ${Quantity.count(profile.count(), "sample", "samples")}@if(profile.count() >= 30),
-              enough for percentiles up to ${percentiles.highest()}@endif.
+              ${Quantity.count(profile.count(), "sample", "samples")},
+              enough for percentiles up to ${percentiles.highest()}.
             </figcaption>
           </figure>
         @endfor

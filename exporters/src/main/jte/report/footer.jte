@@ -1,5 +1,5 @@
 @param String label
 @param String advice
 @if(!advice.isEmpty())
-  <p class="lead"><strong>${label}.</strong> @template.report.advice(advice)</p>
+  <p class="lead steps"><strong>${label}.</strong> @template.report.advice(advice)</p>
 @endif

@@ -5,13 +5,13 @@
 
 @param List<PhaseRow> rows
 <table class="figures phases">
-  <caption>In figures; – where there are too few samples to estimate it</caption>
+  <caption>A dash means too few samples for that percentile</caption>
   <thead>
     <tr>
       <td></td>
-      <th scope="col" class="number">50 %</th>
-      <th scope="col" class="number">99 %</th>
-      <th scope="col" class="number">99.9 %</th>
+      <th scope="col" class="number">50%</th>
+      <th scope="col" class="number">99%</th>
+      <th scope="col" class="number">99.9%</th>
       <th scope="col" class="number">Longest</th>
     </tr>
   </thead>

@@ -47,4 +47,9 @@ public final class Comparisons {
         RecordBuilder.from(first).with("start", first.start().plusSeconds(60)).build();
     return of(List.of("before.json", "after.json"), first, second);
   }
+
+  /** A fast disk, and one that is too slow to complete more than two calls. */
+  public static Comparison hopeless() {
+    return of(List.of("fast.json", "slow.json"), Reports.tooShort(), Reports.hopeless());
+  }
 }

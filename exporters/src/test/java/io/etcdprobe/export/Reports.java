@@ -87,7 +87,7 @@ public final class Reports {
     TargetWarning busy =
         new TargetWarning(
             TargetWarning.CPU_CONTENTION,
-            "the writes took 13.2s in total, and the writing thread waited 9s for a CPU. Find what"
+            "the writing thread waited 9s in total for a CPU. Find what"
                 + " keeps the CPUs busy: `top`",
             false);
     DiskReport run =

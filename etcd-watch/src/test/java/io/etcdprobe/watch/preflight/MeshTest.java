@@ -47,7 +47,7 @@ class MeshTest {
 
   @Test
   void shouldKeepWhyTheOtherSidesNotesAreLost() throws Exception {
-    run(1, " s of 2s", "a=127.0.0.1,b=127.0.0.2");
+    run(1, "s of 2s", "a=127.0.0.1,b=127.0.0.2");
 
     PathRecord path = records.getFirst();
     assertThat(path.failure()).isEmpty();
@@ -57,7 +57,7 @@ class MeshTest {
 
   @Test
   void shouldSayThatAListenerEndedWhileOthersWereProbed() throws Exception {
-    run(2, " s of 2s", "a=127.0.0.1,b=127.0.0.2");
+    run(2, "s of 2s", "a=127.0.0.1,b=127.0.0.2");
 
     assertThat(records.getLast().failure())
         .startsWith("no etcd-probe preflight listen with this token responds on b: ");

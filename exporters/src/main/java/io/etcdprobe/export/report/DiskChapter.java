@@ -35,6 +35,9 @@ public record DiskChapter(DiskReport report) implements Chapter {
 
   private static final int SHOWN_STALLS = 10;
 
+  /** Fewer samples do not support the 90th percentile, so their chart would be nearly empty. */
+  private static final int MIN_CHART_SAMPLES = 30;
+
   /**
    * A reason for the verdict.
    *
@@ -155,7 +158,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
         .orElse(null);
   }
 
-  /** Returns the charts of fdatasyncs and, if there were any, commits, on a common scale. */
+  /** Returns the charts of fsyncs and commits that have enough samples, on a common scale. */
   public List<Percentiles> percentiles() {
     LatencyProfile fsync = report.latency(Phase.WAL_FSYNC);
     LatencyProfile commit = report.latency(Phase.BACKEND_COMMIT);
@@ -167,12 +170,15 @@ public record DiskChapter(DiskReport report) implements Chapter {
             fsync.maxNanos(),
             commit.minNanos(),
             commit.maxNanos(),
+            // The label of the soft limit is below its line, and needs room above the axis.
+            ofFsync == null ? 0 : ofFsync.limits().soft() / 2,
             ofFsync == null ? 0 : ofFsync.limits().hard(),
             ofCommit == null ? 0 : ofCommit.limits().hard());
-    Percentiles first = percentiles("fsync", "fsyncs", fsync, ofFsync, scale);
-    return commit.isEmpty()
-        ? List.of(first)
-        : List.of(first, percentiles("commit", "database commits", commit, ofCommit, scale));
+    return Stream.of(
+            percentiles("fsync", "fsyncs", fsync, ofFsync, scale),
+            percentiles("commit", "database commits", commit, ofCommit, scale))
+        .filter(chart -> chart.profile().count() >= MIN_CHART_SAMPLES)
+        .toList();
   }
 
   private static Percentiles percentiles(

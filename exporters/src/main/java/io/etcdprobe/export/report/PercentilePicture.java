@@ -31,6 +31,9 @@ final class PercentilePicture {
   /** Pixels that two texts above each other need. */
   private static final int LINE = 15;
 
+  /** Where the labels of the limits begin, in percent: between the axis labels and the p99. */
+  private static final double LABEL_AT = 18;
+
   private PercentilePicture() {}
 
   /** A scale for several pictures that are compared. */
@@ -117,13 +120,13 @@ final class PercentilePicture {
     // The soft limit's text stands below its line, so that it never meets the other one.
     plot.text(
         "name warning",
-        new Spot(100, soft + LINE - 3),
-        Anchor.END,
+        new Spot(LABEL_AT, soft + LINE - 3),
+        Anchor.START,
         "p99 warning " + LatencyText.of(decision.limits().soft()));
     plot.text(
         "name critical",
-        new Spot(100, hard - 4),
-        Anchor.END,
+        new Spot(LABEL_AT, hard - 4),
+        Anchor.START,
         "p99 critical " + LatencyText.of(decision.limits().hard()));
   }
 

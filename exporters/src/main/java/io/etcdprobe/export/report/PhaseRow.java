@@ -19,7 +19,7 @@ public record PhaseRow(Phase phase, LatencyProfile profile) {
   public String name() {
     return switch (phase) {
       case WRITE -> "write";
-      case WAL_FSYNC -> "fdatasync";
+      case WAL_FSYNC -> "fsync";
       case WAL_FSYNC_RESPONSE -> "whole proposal";
       case SEGMENT_CUT -> "segment cut";
       case BACKEND_COMMIT -> "database commit";

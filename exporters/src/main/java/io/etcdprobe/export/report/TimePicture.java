@@ -65,7 +65,8 @@ final class TimePicture {
     span = timeline.points().getLast().endNanos();
     ElectionTiming timing = report.workload().timing();
     double slowest = timing.heartbeatNanos();
-    double quickest = slowest;
+    // The label of the heartbeat interval is below its line, and needs room above the axis.
+    double quickest = slowest / 3;
     for (Point point : timeline.points()) {
       for (Latencies each : List.of(point.walFsync(), point.backendCommit())) {
         if (each.count() > 0) {

@@ -190,11 +190,9 @@ final class ReportBuilder {
       warnings.add(
           new TargetWarning(
               TargetWarning.CPU_CONTENTION,
-              "the writes took "
-                  + LatencyText.of(busy)
-                  + " in total, and the writing thread waited "
+              "the writing thread waited "
                   + LatencyText.of(runDelayNanos)
-                  + " for a CPU. Find what keeps the CPUs busy: `top`",
+                  + " in total for a CPU. Find what keeps the CPUs busy: `top`",
               false));
     }
   }

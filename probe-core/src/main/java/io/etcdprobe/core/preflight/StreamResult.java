@@ -12,8 +12,8 @@ import org.HdrHistogram.Histogram;
  * @param sent messages that were due before it ended
  * @param answered those that were answered
  * @param lateHeartbeat answered more than H after they were due, or not at all
- * @param lateTwoHeartbeats the same for 2H
- * @param lateElection the same for (E-1)H
+ * @param lateTwoHeartbeats the same for two heartbeat intervals
+ * @param lateElection the same for a delay that can trigger an election
  * @param longestSilenceNanos longest time without an answer while one was due, nanoseconds
  * @param corrupted messages that arrived with another content than was sent
  * @param failure why it ended early; null if it did not

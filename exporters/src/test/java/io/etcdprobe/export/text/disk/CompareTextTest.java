@@ -31,6 +31,12 @@ class CompareTextTest {
                 text(Comparisons.stalling(), new Style(false, true, 80, true))));
   }
 
+  @Test
+  void ranksAVerySlowDiskDespiteItsFewSamples() {
+    assertThat(Comparisons.hopeless().summary())
+        .isEqualTo("fast.json is better than slow.json: fsync p99 500µs vs. 1.5s");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {40, 60, 80, 120})
   void shouldFitThePageAndLetNobodyMoveTheCursor(int width) {

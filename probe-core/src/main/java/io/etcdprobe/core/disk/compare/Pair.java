@@ -55,11 +55,9 @@ public record Pair(
         .findFirst();
   }
 
-  /** Whether busy processors, and not a disk, may have made the difference. */
+  /** Returns whether busy CPUs, and not its disk, may have made the worse run slower. */
   boolean isDoubtful(List<ComparedRun> runs) {
-    return (runs.get(firstPlace).hostBusy() || runs.get(secondPlace).hostBusy())
-        && decidedBy != null
-        && decidedBy != ComparedQuantity.UNSAFE;
+    return loser() >= 0 && runs.get(loser()).hostBusy() && decidedBy != ComparedQuantity.UNSAFE;
   }
 
   /**

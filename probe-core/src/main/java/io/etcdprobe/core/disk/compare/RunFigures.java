@@ -22,6 +22,7 @@ final class RunFigures {
 
   private static final double MINUTE_NANOS = 60e9;
   private static final double SECOND_NANOS = 1e9;
+  private static final int FAR = 10;
 
   /** Warnings of what forgets at a power cut what etcd confirmed, whatever the drive is. */
   private static final Set<String> FORGETS = Set.of("tmpfs", "memory-device", "nobarrier");
@@ -116,15 +117,30 @@ final class RunFigures {
     }
     QuantileSample latencies = quantiles.get(figure);
     QuantileSample otherLatencies = second.quantiles.get(figure);
-    return latencies == null || otherLatencies == null
-        ? null
-        : Difference.of(
-            figure,
-            QuantileRatio.of(
-                latencies,
-                otherLatencies,
-                figure == ComparedQuantity.WAL_FSYNC_P99 ? 0.99 : 0.5,
-                error));
+    if (latencies == null || otherLatencies == null) {
+      return null;
+    }
+    double quantile = figure == ComparedQuantity.WAL_FSYNC_P99 ? 0.99 : 0.5;
+    Ratio ratio = QuantileRatio.of(latencies, otherLatencies, quantile, error);
+    if (figure != ComparedQuantity.BACKEND_COMMIT_P50) {
+      if (second.isFarSlowerThan(this)) {
+        return new Difference(figure, ratio, ComparisonOutcome.WORSE);
+      }
+      if (isFarSlowerThan(second)) {
+        return new Difference(figure, ratio, ComparisonOutcome.BETTER);
+      }
+    }
+    return Difference.of(figure, ratio);
+  }
+
+  /**
+   * Returns whether even the fastest fsync took {@value #FAR} times the other run's p99. The run of
+   * a very slow disk ends after a few calls, which are too few for a confidence interval.
+   */
+  private boolean isFarSlowerThan(RunFigures other) {
+    LatencyProfile own = report.latency(Phase.WAL_FSYNC);
+    return own.count() >= 2
+        && own.minNanos() >= FAR * other.report.latency(Phase.WAL_FSYNC).quantileNanos(0.99);
   }
 
   /** Both intervals hold at their worst ends, which is more careful than it has to be. */

@@ -127,6 +127,9 @@ class DiskComparisonTest {
     Comparison busy = compared(first, SimulatedDisk.onBusyHost(slower));
 
     assertThat(busy.notWorse()).isEqualTo(Status.UNKNOWN);
+    assertThat(compared(SimulatedDisk.onBusyHost(first), slower).notWorse())
+        .as("the better run was on the busy host")
+        .isEqualTo(Status.CRITICAL);
     assertThat(busy.summary()).endsWith("CPUs were busy, so the disk may not be the cause");
     assertThat(busy.notes()).singleElement().asString().startsWith("the CPUs were busy during 1,");
   }
@@ -207,7 +210,7 @@ class DiskComparisonTest {
 
     assertThatThrownBy(() -> DiskComparison.of("", List.of("x/a", "x/b"), List.of(run, run)))
         .isInstanceOf(IncomparableException.class)
-        .hasMessage("a and b are the same run. Pass the results of different runs");
+        .hasMessage("a and b are the same run. Pass the results of different runs.");
   }
 
   private static Comparison compared(DiskReport... runs) {
