@@ -57,6 +57,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The sidecar serves the runbook. -->
+        <directory>../docs</directory>
+        <targetPath>io/etcdprobe/export/html</targetPath>
+        <includes>
+          <include>runbook.md</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- Turns the HTML templates into Java sources, so that only jte-runtime ships. -->

@@ -21,16 +21,16 @@
     <figcaption>
       <ul class="key">
         <li><i class="s0"></i><i class="s1"></i><i class="s2"></i><i class="s3"></i>
-          Share of the fdatasyncs of ${map.interval().toMinutes()} min: below 1 %, 10 %, 50 %, and above</li>
+          Share of the fsyncs in ${map.interval().toMinutes()}m: below 1%, 10%, 50%, and above</li>
         <li><i class="late"></i>
-          Longer than the heartbeat interval H, ${LatencyText.of(map.timing().heartbeatNanos())}: a heartbeat can be late</li>
+          Longer than the heartbeat interval (${LatencyText.of(map.timing().heartbeatNanos())})</li>
         <li><i class="risk"></i>
-          Longer than (E-1)H, ${LatencyText.of(map.timing().leadershipAtRiskNanos())}: a leader can be lost</li>
-        <li><i class="gap"></i> Nothing measured</li>
+          Long enough to trigger an election (${LatencyText.of(map.timing().leadershipAtRiskNanos())})</li>
+        <li><i class="gap"></i> No data</li>
       </ul>
       @if(map.directory() == null)
         <p>These are the fdatasyncs of etcd's WAL, from the metrics of all members. The metrics do not resolve less
-          than 1 ms. Times are UTC.</p>
+          than 1ms. Times are UTC.</p>
       @else
         <p>These are etcd-probe's own fdatasyncs in <code><bdi>${map.directory()}</bdi></code>, not those of etcd.
           Times are UTC.</p>

@@ -1,29 +1,38 @@
-@import io.etcdprobe.core.finding.WatchReport
+@import io.etcdprobe.core.common.latency.LatencyText
+@import io.etcdprobe.core.finding.WatchStatus
 @import io.etcdprobe.export.html.StatusStyle
-@import io.etcdprobe.export.text.watch.ReachabilityText
-@import io.etcdprobe.export.text.watch.WatchText
+@import io.etcdprobe.export.html.Verdict
 
-@param WatchReport watch
-!{var cluster = watch.cluster();}
-!{var look = StatusStyle.of(watch.status());}
-<section class="banner ${look.style()}" aria-label="status">
-  <span class="sign" aria-hidden="true">${look.sign()}</span>
-  <div>
-    <p class="word">${look.word()}</p>
-    <p>
-      @if(cluster.leader().isEmpty())
-        No leader is known@if(cluster.term() > 0) in term ${cluster.term()}@endif;
-      @else
-        <bdi>${cluster.leader()}</bdi> is the leader@if(cluster.term() > 0) in term ${cluster.term()}@endif;
-      @endif
-      ${ReachabilityText.of(watch)};
-      ${WatchText.leaderChanges(cluster)} since the watch began.
-    </p>
-    @if(!ReachabilityText.assumption(watch).isEmpty())
-      <p class="muted">${ReachabilityText.assumption(watch)}.</p>
+@param Verdict verdict
+!{var look = StatusStyle.of(verdict.report().status());}
+!{var lead = verdict.lead();}
+<section id="verdict" class="verdict ${look.style()}" aria-label="status">
+  <h2>
+    <span class="status">${look.word()}</span> <bdi>${verdict.title()}</bdi>
+    @if(lead != null)
+      <span class="age">for ${LatencyText.span(lead.age())}</span>
     @endif
-    @if(!cluster.id().isEmpty())
-      <p class="muted">Cluster <bdi>${cluster.id()}</bdi></p>
-    @endif
-  </div>
+  </h2>
+  @if(lead != null)
+    @template.watch.steps(lead)
+  @elseif(verdict.report().status() == WatchStatus.UNKNOWN)
+    <p><bdi>${verdict.firstError()}</bdi></p>
+    <dl class="steps">
+      <dt>Next</dt>
+      <dd>Check the endpoints and certificates that etcd-probe uses. <a href="runbook#etcdprobeblind">Runbook</a></dd>
+    </dl>
+  @endif
+  @if(!verdict.others().isEmpty())
+    <dl class="steps">
+      <dt>Also</dt>
+      <dd class="also">
+        @for(var other : verdict.others())
+          <a href="#${other.id()}"><span class="badge ${other.look().style()}">${other.look().word()}</span> <bdi>${other.title()}</bdi></a>
+        @endfor
+        @if(verdict.omitted() > 0)
+          <a href="#findings">${verdict.omitted()} more</a>
+        @endif
+      </dd>
+    </dl>
+  @endif
 </section>

@@ -1,10 +1,8 @@
 @import io.etcdprobe.core.common.latency.LatencyText
-@import io.etcdprobe.core.finding.WatchStatus
 @import io.etcdprobe.export.html.ClusterPage
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.html.HeatmapPicture
 @import io.etcdprobe.export.html.StatusPage
-@import io.etcdprobe.export.text.Quantity
 @import java.time.Duration
 
 @param ClusterPage page
@@ -15,7 +13,7 @@
   <h1><bdi>${cluster.name()}</bdi></h1>
   @if(report != null)
     <p class="muted">
-      Judged <time datetime="${report.time().toString()}">${Formats.utc(report.time())}</time>,
+      Checked <time datetime="${report.time().toString()}">${Formats.utc(report.time())}</time>,
       ${LatencyText.span(Duration.between(report.time(), page.now()))} ago
     </p>
   @endif
@@ -27,20 +25,18 @@
   @endfor
 </p>
 <main>
-  @if(!cluster.trouble().isEmpty())
-    <p class="hangs"><bdi>${cluster.trouble()}</bdi></p>
-  @endif
-  @if(report == null)
-    <p class="card quiet">Not judged yet.</p>
-  @else
-    @template.watch.banner(report)
-    @if(report.status() != WatchStatus.UNKNOWN || !report.findings().isEmpty())
-      @template.watch.findings(report)
+  <div id="notices">
+    @if(!cluster.trouble().isEmpty())
+      <p class="hangs"><bdi>${cluster.trouble()}</bdi></p>
     @endif
+  </div>
+  @if(report == null)
+    <p class="card quiet">No report yet.</p>
+  @else
+    @template.watch.dashboard(report, page.history())
     @if(page.heatmap() != null)
       @template.watch.heatmap(new HeatmapPicture(page.heatmap()))
     @endif
-    @template.watch.members(report)
   @endif
 </main>
 `)

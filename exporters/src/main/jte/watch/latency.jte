@@ -20,7 +20,7 @@
     @endfor
   </svg>
   <figcaption class="muted">
-    fdatasync, last five minutes, ${picture.samples()} samples; heights are logarithmic, so that a single stall is
-    visible. Beyond 2H, two heartbeat intervals, heartbeats are late; beyond (E-1)H a leader can lose its leadership.
+    ${picture.samples()} fsyncs in the last five minutes. Heights are logarithmic, so a single stall is visible. An fsync
+    past the first line can delay a heartbeat, and one past the second can trigger an election.
   </figcaption>
 </figure>

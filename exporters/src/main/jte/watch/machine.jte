@@ -6,9 +6,9 @@
 
 @param MachineCard card
 !{var host = card.host();}
-<section aria-labelledby="machine">
-  <h2 id="machine">Machine</h2>
-  <dl class="card facts">
+<details id="machine" class="card">
+  <summary>Machine</summary>
+  <dl class="facts">
     <div>
       <dt>Volume</dt>
       <dd>
@@ -27,7 +27,7 @@
     @if(host.volume().freeInodes() != null)
       <div><dt>Free inodes</dt><dd>${Formats.grouped(host.volume().freeInodes())}</dd></div>
     @endif
-    <div><dt>Processors</dt><dd>${host.cpus()}</dd></div>
+    <div><dt>CPUs</dt><dd>${host.cpus()}</dd></div>
     @for(var wait : card.waits().entrySet())
       <div><dt>${wait.getKey()}</dt><dd>${LatencyText.span(wait.getValue())}</dd></div>
     @endfor
@@ -35,5 +35,5 @@
       <div><dt>Device <bdi>${host.device().name()}</bdi></dt><dd>${MachineCard.activity(host.device())}</dd></div>
     @endif
   </dl>
-  <p class="muted note">Times and counts since the machine started.</p>
-</section>
+  <p class="muted note">Times and counts are totals since boot. Pressure is the time in which some task waited.</p>
+</details>

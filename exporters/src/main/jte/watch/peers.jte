@@ -4,64 +4,62 @@
 
 @param PeersReport peers
 @if(!peers.paths().isEmpty() || !peers.unknown().isEmpty())
-  <section aria-labelledby="peers">
-    <h2 id="peers">Paths to its peers</h2>
+  <details id="peers" class="card">
+    <summary>Links to peers</summary>
     @if(!peers.unknown().isEmpty())
-      <p class="muted">Not known: <bdi>${peers.unknown()}</bdi>.</p>
+      <p class="muted">No data: <bdi>${peers.unknown()}</bdi>.</p>
     @else
-      <div class="card">
-        <table class="members">
-          <thead>
+      <table class="members">
+        <thead>
+          <tr>
+            <th scope="col">Peer</th>
+            <th scope="col" class="number">Round trip</th>
+            <th scope="col" class="number">Retransmitted</th>
+            <th scope="col" class="number">Unacknowledged</th>
+            <th scope="col" class="number">Idle for</th>
+            <th scope="col" class="number">Long silences</th>
+            <th scope="col" class="number">MTU</th>
+          </tr>
+        </thead>
+        <tbody>
+          @for(var peer : peers.paths())
             <tr>
-              <th scope="col">Peer</th>
-              <th scope="col" class="number">Round trip</th>
-              <th scope="col" class="number">Lost</th>
-              <th scope="col" class="number">Waiting</th>
-              <th scope="col" class="number">Silent</th>
-              <th scope="col" class="number">Silences over 2H / E</th>
-              <th scope="col" class="number">MTU</th>
+              <th scope="row">
+                <bdi>${peer.name()}</bdi>
+                <span class="under">${Quantity.count(peer.connections(), "connection", "connections")}</span>
+              </th>
+              <td class="number" data-title="Round trip"><span>${Formats.latency(peer.roundTripNanos())}</span></td>
+              <td class="number" data-title="Retransmitted">
+                <span>
+                  ${Formats.grouped(peer.resentSegments())} of ${Formats.grouped(peer.sentSegments())}
+                  @if(peer.retransmissionTimeoutNanos() != null)
+                    <span class="under">timeout ${Formats.latency(peer.retransmissionTimeoutNanos())}</span>
+                  @endif
+                </span>
+              </td>
+              <td class="number" data-title="Unacknowledged"><span>${Quantity.bytes(peer.queuedBytes())}</span></td>
+              <td class="number" data-title="Idle for"><span>${Formats.latency(peer.silentNanos())}</span></td>
+              <td class="number" data-title="Long silences">
+                <span>
+                  ${Formats.grouped(peer.silencesOverTwoHeartbeats())}
+                  <span class="under">${Formats.grouped(peer.silencesOverElection())} over the election timeout</span>
+                </span>
+              </td>
+              <td class="number" data-title="MTU">
+                <span>
+                  ${peer.mtuBytes() == null ? Formats.UNKNOWN : peer.mtuBytes().toString()}
+                  @if(peer.segmentBytes() != null)
+                    <span class="under">MSS ${peer.segmentBytes()}</span>
+                  @endif
+                </span>
+              </td>
             </tr>
-          </thead>
-          <tbody>
-            @for(var peer : peers.paths())
-              <tr>
-                <th scope="row">
-                  <bdi>${peer.name()}</bdi>
-                  <span class="under">${Quantity.count(peer.connections(), "connection", "connections")}</span>
-                </th>
-                <td class="number" data-title="Round trip"><span>${Formats.latency(peer.roundTripNanos())}</span></td>
-                <td class="number" data-title="Lost">
-                  <span>
-                    ${Formats.grouped(peer.resentSegments())} of ${Formats.grouped(peer.sentSegments())}
-                    @if(peer.retransmissionTimeoutNanos() != null)
-                      <span class="under">after ${Formats.latency(peer.retransmissionTimeoutNanos())}</span>
-                    @endif
-                  </span>
-                </td>
-                <td class="number" data-title="Waiting"><span>${Quantity.bytes(peer.queuedBytes())}</span></td>
-                <td class="number" data-title="Silent"><span>${Formats.latency(peer.silentNanos())}</span></td>
-                <td class="number" data-title="Silences over 2H / E">
-                  <span>
-                    ${Formats.grouped(peer.silencesOverTwoHeartbeats())} / ${Formats.grouped(peer.silencesOverElection())}
-                  </span>
-                </td>
-                <td class="number" data-title="MTU">
-                  <span>
-                    ${peer.mtuBytes() == null ? Formats.UNKNOWN : peer.mtuBytes().toString()}
-                    @if(peer.segmentBytes() != null)
-                      <span class="under">segments of ${peer.segmentBytes()}</span>
-                    @endif
-                  </span>
-                </td>
-              </tr>
-            @endfor
-          </tbody>
-        </table>
-      </div>
+          @endfor
+        </tbody>
+      </table>
       <p class="muted note">
-        By the kernel's account of etcd's connections. Waiting: written and not acknowledged by the peer's host.
-        Silent: since anything came from the peer.
+        From the kernel's counters for etcd's TCP connections. A long silence is one of more than two heartbeat intervals.
       </p>
     @endif
-  </section>
+  </details>
 @endif

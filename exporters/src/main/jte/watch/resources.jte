@@ -9,31 +9,31 @@
 @param ResourceCard card
 @param DiskProbeReport probe
 !{var self = card.self();}
-<section aria-labelledby="self">
-  <h2 id="self">etcd-probe itself</h2>
-  <dl class="card facts">
+<details id="self" class="card">
+  <summary>Resource usage of etcd-probe</summary>
+  <dl class="facts">
     @if(card.uptimeSeconds() > 0)
-      <div><dt>Running for</dt><dd>${LatencyText.span(Duration.ofSeconds((long) card.uptimeSeconds()))}</dd></div>
-      <div><dt>Processor</dt><dd>${Quantity.percent(card.cpuUsage())} of one, on average</dd></div>
+      <div><dt>Uptime</dt><dd>${LatencyText.span(Duration.ofSeconds((long) card.uptimeSeconds()))}</dd></div>
+      <div><dt>CPU</dt><dd>${Quantity.percent(card.cpuUsage())} of one CPU on average</dd></div>
     @endif
     <div>
       <dt>Memory</dt>
-      <dd>${Quantity.bytes(self.anonymousBytes())} of its own, ${Quantity.bytes(self.residentBytes())} with files</dd>
+      <dd>${Quantity.bytes(self.anonymousBytes())} anonymous, ${Quantity.bytes(self.residentBytes())} resident</dd>
     </div>
     <div><dt>Threads</dt><dd>${self.threads()}</dd></div>
-    <div><dt>Open descriptors</dt><dd>${self.openDescriptors()}</dd></div>
-    <div><dt>Garbage collections</dt><dd>${self.gcCount()}, ${LatencyText.of(self.gcNanos())} together</dd></div>
-    <div><dt>Woke late by</dt><dd>${LatencyText.of(self.longestDelayNanos())} at most in 15 s</dd></div>
-    <div><dt>Events lost</dt><dd>${self.droppedEvents()}</dd></div>
+    <div><dt>Open files</dt><dd>${self.openDescriptors()}</dd></div>
+    <div><dt>Garbage collections</dt><dd>${self.gcCount()}, ${LatencyText.of(self.gcNanos())} in total</dd></div>
+    <div><dt>Longest scheduling delay</dt><dd>${LatencyText.of(self.longestDelayNanos())} in the last 15s</dd></div>
+    <div><dt>Dropped events</dt><dd>${self.droppedEvents()}</dd></div>
     @if(probe.state() != ProbeState.OFF)
-      <div><dt>Written to the disk</dt><dd>${Quantity.bytes(probe.bytesPerDay())} a day at the full rate</dd></div>
+      <div><dt>Disk writes</dt><dd>${Quantity.bytes(probe.bytesPerDay())} a day at the full rate</dd></div>
       <div>
         <dt>Samples</dt>
         <dd>
           ${Formats.grouped(probe.samples())}, ${Formats.grouped(probe.failures())} failed,
-          ${Formats.grouped(probe.skipped())} left out
+          ${Formats.grouped(probe.skipped())} skipped
         </dd>
       </div>
     @endif
   </dl>
-</section>
+</details>

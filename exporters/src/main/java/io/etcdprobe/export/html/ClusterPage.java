@@ -2,6 +2,7 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,11 @@ import org.jspecify.annotations.Nullable;
  * The view model of {@code watch/cluster.jte}, the page of one cluster in a fleet.
  *
  * @param heatmap the members' fdatasyncs of the last day, or null if it is not watched yet
+ * @param history the latencies of the last minutes
  * @param now the current time, for the report's age
  */
-public record ClusterPage(ClusterState cluster, @Nullable Heatmap heatmap, Instant now) {
+public record ClusterPage(
+    ClusterState cluster, @Nullable Heatmap heatmap, ClusterHistory history, Instant now) {
 
   /** The {@code Content-Security-Policy} that the page must be served with. */
   public static final String CONTENT_SECURITY_POLICY = StatusPage.CONTENT_SECURITY_POLICY;
@@ -28,6 +31,6 @@ public record ClusterPage(ClusterState cluster, @Nullable Heatmap heatmap, Insta
 
   /** Returns the title for the browser's tab. */
   public String title() {
-    return look().word() + ": " + cluster.name();
+    return look().word() + ": " + cluster.name() + ", " + new ClusterRow(cluster).headline();
   }
 }

@@ -1,11 +1,13 @@
 package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The view model of {@code watch/fleetRow.jte}, one cluster on the fleet page. */
@@ -28,22 +30,6 @@ public record ClusterRow(ClusterState cluster) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns whether there is no problem to show. */
-  public boolean healthy() {
-    return cluster.status() == WatchStatus.OK && cluster.trouble().isEmpty();
-  }
-
-  /** Counts the other findings that are as severe as the worst one. */
-  public long othersLike(Finding worst) {
-    WatchReport report = cluster.report();
-    return report == null
-        ? 0
-        : report.findings().stream()
-                .filter(finding -> finding.severity().compareTo(worst.severity()) >= 0)
-                .count()
-            - 1;
-  }
-
   /** Returns the leader's name, or a dash. */
   public String leader() {
     WatchReport report = cluster.report();
@@ -56,5 +42,31 @@ public record ClusterRow(ClusterState cluster) {
   public String responding() {
     WatchReport report = cluster.report();
     return report == null ? Formats.UNKNOWN : report.answering() + " of " + report.known();
+  }
+
+  /** Returns the finding to act on first. Empty if the cluster is healthy or unreachable. */
+  public Optional<Finding> lead() {
+    WatchReport report = cluster.report();
+    return report == null || report.answering() == 0
+        ? Optional.empty()
+        : Headline.of(report).finding();
+  }
+
+  /** Returns the cluster's state in a few words. */
+  public String headline() {
+    WatchReport report = cluster.report();
+    if (report == null) {
+      return cluster.trouble().isEmpty() ? "No report yet" : "Not monitored";
+    }
+    return report.answering() == 0 ? "No member responds" : Headline.of(report).title();
+  }
+
+  /** Counts the warnings and critical findings besides the one in the headline. */
+  public long otherFindings() {
+    WatchReport report = cluster.report();
+    return report == null || lead().isEmpty()
+        ? 0
+        : report.findings().stream().filter(finding -> finding.severity() != Severity.INFO).count()
+            - 1;
   }
 }

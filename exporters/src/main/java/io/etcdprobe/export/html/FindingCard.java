@@ -3,6 +3,7 @@ package io.etcdprobe.export.html;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,21 @@ public record FindingCard(Finding finding, Instant now) {
   /** Returns the style of the finding's severity. */
   public StatusStyle look() {
     return StatusStyle.of(finding.severity());
+  }
+
+  /** Returns the member and the cause. */
+  public String title() {
+    return Headline.title(finding);
+  }
+
+  /** Returns an element ID that stays the same while the finding lasts. */
+  public String id() {
+    return finding.cause().key() + "-" + Integer.toHexString(finding.member().hashCode());
+  }
+
+  /** Returns the relative URL of the cause's runbook entry. */
+  public String runbook() {
+    return "runbook#" + finding.cause().key();
   }
 
   /** Returns how long the finding has been open. */

@@ -5,27 +5,29 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
-import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The view model of {@code watch/fleet.jte}, which lists many clusters, worst first.
  *
+ * @param histories the history of each cluster, by its name
  * @param search space-separated words that must all occur in a cluster's name, labels, members or
  *     findings; empty for all clusters
  * @param now the current time
  */
-public record FleetPage(FleetReport report, String search, Instant now) {
+public record FleetPage(
+    FleetReport report, Function<String, ClusterHistory> histories, String search, Instant now) {
 
   /** The page's CSS. */
-  public static final StyleSheet STYLE = StyleSheet.of(FleetPage.class, "fleet.css");
+  public static final StyleSheet STYLE = StyleSheet.live("fleet.css");
 
   /** The {@code Content-Security-Policy} that the page must be served with. */
-  public static final String CONTENT_SECURITY_POLICY =
-      STYLE.policyWithForm() + "; frame-ancestors 'none'";
+  public static final String CONTENT_SECURITY_POLICY = STYLE.livePolicy();
 
   /** The statuses in the order in which the page counts them. */
   public static final List<WatchStatus> STATUSES =
@@ -47,7 +49,24 @@ public record FleetPage(FleetReport report, String search, Instant now) {
 
   /** Returns the title for the browser's tab. */
   public String title() {
-    return look().word() + ": " + Quantity.count(report.clusters().size(), "cluster", "clusters");
+    return look().word() + ": " + headline();
+  }
+
+  /** Returns the most urgent cluster and its problem, or says that all clusters are healthy. */
+  public String headline() {
+    int count = report.clusters().size();
+    if (count == 0) {
+      return "No clusters are configured";
+    }
+    ClusterState first = report.clusters().getFirst();
+    return report.status() == WatchStatus.OK && count > 1
+        ? (count == 2 ? "Both" : "All " + count) + " clusters are healthy"
+        : first.name() + ", " + new ClusterRow(first).headline();
+  }
+
+  /** Returns the history strip of a cluster. */
+  public StatusStrip strip(ClusterRow row) {
+    return new StatusStrip(histories.apply(row.cluster().name()).statuses());
   }
 
   /** Returns the clusters that match the search. */

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 
 /**
  * fdatasyncs over time: time across, latency up, and a colour for the share of the fdatasyncs.
- * Lines mark H and (E-1)H, numbers the findings. Where nothing was measured there is a gap.
+ * Lines mark the heartbeat interval and the stall that can trigger an election. Numbers mark
+ * findings.
  */
 public final class HeatmapPicture {
 
@@ -234,8 +235,8 @@ public final class HeatmapPicture {
         plot.text("tick", new Spot(0, y + 4), Anchor.END, LatencyText.of(nanos));
       }
     }
-    limit(plot, late, "warning", "H", map.timing().heartbeatNanos());
-    limit(plot, risk, "critical", "(E-1)H", map.timing().leadershipAtRiskNanos());
+    limit(plot, late, "warning", "heartbeat interval", map.timing().heartbeatNanos());
+    limit(plot, risk, "critical", "can trigger an election", map.timing().leadershipAtRiskNanos());
   }
 
   private static void limit(Plot plot, double y, String look, String name, long nanos) {

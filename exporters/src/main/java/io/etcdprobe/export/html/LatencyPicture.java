@@ -19,7 +19,7 @@ public final class LatencyPicture {
   public static final int HEIGHT = 230;
   public static final int LEFT = 8;
   public static final int RIGHT = 452;
-  private static final int TOP = 58;
+  private static final int TOP = 42;
   public static final int BOTTOM = 204;
   private static final int LABEL_ROW = 16;
   private static final int BARS_PER_DECADE = 8;
@@ -78,7 +78,7 @@ public final class LatencyPicture {
   /** Describes the picture for screen readers. */
   public String description() {
     return ("Distribution of %s fdatasyncs: half within %s, 99%% within %s, the longest %s; %s"
-            + " beyond H = %s, %s beyond (E-1)H = %s")
+            + " over the heartbeat interval (%s), %s long enough to trigger an election (%s)")
         .formatted(
             profile.count(),
             LatencyText.of(profile.quantileNanos(0.5)),
@@ -147,9 +147,8 @@ public final class LatencyPicture {
   public List<Marker> limits() {
     boolean left = axis.x(timing.leadershipAtRiskNanos()) > (LEFT + RIGHT) / 2.0;
     return List.of(
-        limit(timing.heartbeatNanos(), "H", "late", left, left ? 2 : 0),
-        limit(timing.lateHeartbeatNanos(), "2H", "late", left, 1),
-        limit(timing.leadershipAtRiskNanos(), "(E-1)H", "risk", left, left ? 0 : 2));
+        limit(timing.heartbeatNanos(), "heartbeat", "late", left, left ? 1 : 0),
+        limit(timing.leadershipAtRiskNanos(), "election", "risk", left, left ? 0 : 1));
   }
 
   private Marker limit(long nanos, String name, String style, boolean left, int row) {

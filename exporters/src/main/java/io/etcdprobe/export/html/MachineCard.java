@@ -19,10 +19,10 @@ public record MachineCard(HostReading host) {
   /** Returns the pressure and steal times that the kernel reports, by their labels. */
   public Map<String, Duration> waits() {
     Map<String, Duration> waits = new LinkedHashMap<>();
-    put(waits, "Some task waited for a processor", host.pressure().cpuNanos());
-    put(waits, "Some task waited for I/O", host.pressure().ioNanos());
-    put(waits, "Some task waited for memory", host.pressure().memoryNanos());
-    put(waits, "Taken by the hypervisor", host.stealNanos());
+    put(waits, "CPU pressure", host.pressure().cpuNanos());
+    put(waits, "I/O pressure", host.pressure().ioNanos());
+    put(waits, "Memory pressure", host.pressure().memoryNanos());
+    put(waits, "CPU steal", host.stealNanos());
     return waits;
   }
 

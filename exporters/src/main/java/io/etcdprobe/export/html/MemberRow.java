@@ -1,51 +1,39 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Quantity;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** The view model of one member in {@code watch/members.jte}. */
 public record MemberRow(MemberReport member, WatchReport report) {
 
-  /** Returns the style of the member's worst finding. */
+  /** Returns the style of the member's own status. */
   public StatusStyle look() {
-    @Nullable Severity worst =
-        report.findings().stream()
-            .filter(finding -> finding.member().equals(member.name()))
-            .map(Finding::severity)
-            .max(Severity::compareTo)
-            .orElse(null);
-    if (worst != null) {
-      return StatusStyle.of(worst);
-    }
-    return member.reachable() ? StatusStyle.GOOD : StatusStyle.UNKNOWN;
+    return StatusStyle.of(report.of(member.name()).status());
   }
 
-  /** Returns the member's note and its failed readings, or an empty string. */
-  public String remark() {
-    Map<String, TreeSet<String>> sources = new TreeMap<>();
-    member
-        .troubles()
-        .forEach(
-            (source, why) -> sources.computeIfAbsent(why, absent -> new TreeSet<>()).add(source));
-    String troubles =
-        sources.entrySet().stream()
-            .map(same -> "no " + String.join(", ", same.getValue()) + ": " + same.getKey())
-            .collect(Collectors.joining("; "));
-    String note = member.note() == null ? "" : member.note();
-    return note + (note.isEmpty() || troubles.isEmpty() ? "" : "; ") + troubles;
+  /** Returns the member's role, or says that it does not respond. */
+  public String role() {
+    return member.reachable() ? member.role() : "not responding";
   }
 
-  /** Formats the latency of a source, such as {@code put}. */
+  /** Returns the distinct errors of the latest requests to the member. */
+  public List<String> errors() {
+    return member.troubles().values().stream().distinct().toList();
+  }
+
+  /** Formats the latency of a source, such as {@code put}, or says that its request failed. */
   public String latency(String source) {
-    return Formats.latency(member.latency().get(source));
+    return failed(source) ? "failed" : Formats.latency(member.latency().get(source));
+  }
+
+  /** Returns whether a member that responds, and should serve this request, failed it. */
+  public boolean failed(String source) {
+    return member.reachable()
+        && !member.role().equals("learner")
+        && !source.equals(MemberReport.DISK)
+        && member.troubles().containsKey(source);
   }
 
   /** Formats the size of the database. */

@@ -1,7 +1,9 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,33 +11,38 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of {@code watch/status.jte}, the sidecar's status page. The page reloads itself.
+ * The view model of {@code watch/status.jte}, the sidecar's status page. The page refreshes itself.
  *
  * @param report the latest report, or null before the first
  * @param heatmap the fdatasyncs of the last day, or null before the first report
+ * @param history the latencies of the last minutes
  * @param now the current time, for the report's age
  * @param links the names of other pages, by their relative URLs
  */
 public record StatusPage(
     @Nullable SidecarReport report,
     @Nullable Heatmap heatmap,
+    ClusterHistory history,
     Instant now,
     Map<String, String> links) {
 
-  /** Seconds after which a browser reloads the page. */
-  public static final int REFRESH_SECONDS = 10;
+  /** Seconds after which a browser refreshes the page. */
+  public static final int REFRESH_SECONDS = 5;
+
+  /** The script that refreshes a page in place. The page must contain it unchanged. */
+  public static final String SCRIPT = StyleSheet.read(StatusPage.class, "refresh.js");
 
   /** Longest age of a current report. */
   private static final Duration STALE = Duration.ofSeconds(15);
 
   /** The page's CSS. */
-  public static final StyleSheet STYLE = StyleSheet.of(StatusPage.class, "status.css");
+  public static final StyleSheet STYLE = StyleSheet.live("status.css");
 
   /**
    * The {@code Content-Security-Policy} that the page must be served with. It allows the page's own
-   * style sheet by its hash, the icon, and nothing else.
+   * style sheet and script by their hashes, the icon, and requests to its own server.
    */
-  public static final String CONTENT_SECURITY_POLICY = STYLE.policy() + "; frame-ancestors 'none'";
+  public static final String CONTENT_SECURITY_POLICY = STYLE.livePolicy();
 
   /** Renders the page. */
   public String render() {
@@ -54,7 +61,9 @@ public record StatusPage(
 
   /** Returns the title for the browser's tab. */
   public String title() {
-    return look().word() + ": " + (member().isEmpty() ? "etcd-probe" : member());
+    return look().word()
+        + ": "
+        + (report == null ? "Waiting for the first report" : Headline.of(report.watch()).title());
   }
 
   /** Returns the report's age, or zero without a report. */

@@ -6,11 +6,11 @@ import io.etcdprobe.core.finding.WatchStatus;
 
 /** Colour, sign and word of each status. Colour is never the only sign. */
 public enum StatusStyle {
-  GOOD("good", "\u2713", "Healthy", "1d7a46"),
-  INFO("info", "i", "Info", "2f6690"),
-  WARNING("warning", "!", "Warning", "b26a00"),
-  CRITICAL("critical", "\u2715", "Critical", "b3261e"),
-  UNKNOWN("unknown", "?", "Unknown", "667085");
+  GOOD("good", "\u2713", "OK", "1d7a46"),
+  INFO("info", "i", "INFO", "2f6690"),
+  WARNING("warning", "!", "WARNING", "b26a00"),
+  CRITICAL("critical", "\u2715", "CRITICAL", "b3261e"),
+  UNKNOWN("unknown", "?", "UNKNOWN", "667085");
 
   private final String style;
   private final String sign;
@@ -63,7 +63,7 @@ public enum StatusStyle {
     return sign;
   }
 
-  /** Returns the status as a capitalized word. */
+  /** Returns the status word, as the terminal shows it. */
   public String word() {
     return word;
   }

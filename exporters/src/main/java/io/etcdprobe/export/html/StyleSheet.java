@@ -27,6 +27,11 @@ public final class StyleSheet {
     return new StyleSheet(read(StyleSheet.class, "look.css") + read(page, name));
   }
 
+  /** Reads the sheet of a page that refreshes itself, which has some more common rules. */
+  static StyleSheet live(String name) {
+    return new StyleSheet(of(StyleSheet.class, "live.css").text + read(StyleSheet.class, name));
+  }
+
   /** Returns the CSS. The page must contain it unchanged, because the policy has its hash. */
   public String text() {
     return text;
@@ -40,9 +45,15 @@ public final class StyleSheet {
     return policy("'none'");
   }
 
-  /** The same for a page with a form that the page's own server answers. */
-  String policyWithForm() {
-    return policy("'self'");
+  /**
+   * Returns the policy of a page that refreshes itself. It also allows the refresh script by its
+   * hash, and requests and forms to the page's own server.
+   */
+  String livePolicy() {
+    return policy("'self'")
+        + "; script-src 'sha256-"
+        + hash(StatusPage.SCRIPT)
+        + "'; connect-src 'self'; frame-ancestors 'none'";
   }
 
   private String policy(String forms) {
@@ -52,7 +63,8 @@ public final class StyleSheet {
         + forms;
   }
 
-  private static String read(Class<?> home, String name) {
+  /** Returns the text of a resource. */
+  static String read(Class<?> home, String name) {
     try (InputStream in = home.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException(name + " is missing");

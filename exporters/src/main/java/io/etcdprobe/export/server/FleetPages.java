@@ -6,6 +6,7 @@ import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.html.ClusterPage;
 import io.etcdprobe.export.html.FleetPage;
 import io.etcdprobe.export.json.DocumentType;
@@ -37,16 +38,19 @@ final class FleetPages implements RequestHandler.Site {
   private final MetricsAnswer metrics;
   private final Supplier<FleetReport> latest;
   private final Function<String, @Nullable Heatmap> heatmaps;
+  private final Function<String, ClusterHistory> histories;
   private final TargetJudge judge;
 
   FleetPages(
       FleetMetrics metrics,
       Supplier<FleetReport> latest,
       Function<String, @Nullable Heatmap> heatmaps,
+      Function<String, ClusterHistory> histories,
       TargetJudge judge) {
     this.metrics = new MetricsAnswer(metrics.registry());
     this.latest = latest;
     this.heatmaps = heatmaps;
+    this.histories = histories;
     this.judge = judge;
   }
 
@@ -57,22 +61,21 @@ final class FleetPages implements RequestHandler.Site {
     return switch (path) {
       case "/" -> () -> overview(query.first("q"));
       case "/cluster" -> () -> cluster(query.first("name"));
+      case "/runbook" -> WebResponse::runbook;
       case "/metrics" -> () -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
       case "/probe" -> probe(exchange, query);
       case "/api/v1/clusters" -> () -> json(query.all("name"));
       case "/api/v1/heatmap" -> () -> heatmap(query.first("name"));
-      case "/-/healthy" -> () -> WebResponse.plain(SidecarPages.OK, "etcd-probe lives.");
+      case "/-/healthy" -> () -> WebResponse.plain(SidecarPages.OK, "etcd-probe is healthy.");
       case "/-/ready" -> this::ready;
-      default -> () -> WebResponse.plain(NOT_FOUND, "There is no such page.");
+      default -> () -> WebResponse.plain(NOT_FOUND, "Page not found.");
     };
   }
 
   private WebResponse overview(String search) {
-    return WebResponse.of(
-            SidecarPages.OK,
-            WebResponse.HTML,
-            new FleetPage(latest.get(), search, Instant.now()).render())
-        .with("Content-Security-Policy", FleetPage.CONTENT_SECURITY_POLICY);
+    return WebResponse.html(
+        new FleetPage(latest.get(), histories, search, Instant.now()).render(),
+        FleetPage.CONTENT_SECURITY_POLICY);
   }
 
   private WebResponse cluster(String name) {
@@ -80,12 +83,11 @@ final class FleetPages implements RequestHandler.Site {
         .get()
         .cluster(name)
         .map(found ->
-            WebResponse.of(
-                    SidecarPages.OK,
-                    WebResponse.HTML,
-                    new ClusterPage(found, heatmaps.apply(name), Instant.now()).render())
-                .with("Content-Security-Policy", ClusterPage.CONTENT_SECURITY_POLICY))
-        .orElseGet(() -> WebResponse.plain(NOT_FOUND, "There is no such cluster."));
+            WebResponse.html(
+                new ClusterPage(found, heatmaps.apply(name), histories.apply(name), Instant.now())
+                    .render(),
+                ClusterPage.CONTENT_SECURITY_POLICY))
+        .orElseGet(() -> WebResponse.plain(NOT_FOUND, "Cluster not found."));
   }
 
   private WebResponse json(List<String> names) {
@@ -101,7 +103,7 @@ final class FleetPages implements RequestHandler.Site {
   private WebResponse heatmap(String name) {
     Heatmap found = heatmaps.apply(name);
     return found == null
-        ? WebResponse.plain(NOT_FOUND, "There is no such cluster.")
+        ? WebResponse.plain(NOT_FOUND, "Cluster not found.")
         : WebResponse.json(DocumentType.HEATMAP.line(found));
   }
 
@@ -143,6 +145,6 @@ final class FleetPages implements RequestHandler.Site {
             || report.clusters().stream().noneMatch(found -> found.trouble().isEmpty());
     return report.clusters().isEmpty() || judged
         ? WebResponse.plain(SidecarPages.OK, "etcd-probe is ready.")
-        : WebResponse.plain(UNAVAILABLE, "Not judged yet.");
+        : WebResponse.plain(UNAVAILABLE, "No report yet.");
   }
 }

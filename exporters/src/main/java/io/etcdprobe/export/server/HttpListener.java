@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.prometheus.FleetMetrics;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
@@ -66,6 +67,7 @@ public final class HttpListener implements AutoCloseable {
    * @param latest the latest report, null before the first; called for each request
    * @param heatmap the fdatasyncs of the last day, for a report; called for each page that shows
    *     them
+   * @param history the recent latencies, for the charts
    * @param inspect has the watch take new readings; called for {@code /api/v1/status?inspect}
    * @throws ListenException if the address or the web configuration cannot be used
    */
@@ -74,12 +76,13 @@ public final class HttpListener implements AutoCloseable {
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
       Function<SidecarReport, Heatmap> heatmap,
+      Supplier<ClusterHistory> history,
       Runnable inspect)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new SidecarPages(metrics, latest, heatmap, inspect),
+        new SidecarPages(metrics, latest, heatmap, history, inspect),
         limits());
   }
 
@@ -90,6 +93,7 @@ public final class HttpListener implements AutoCloseable {
    * @param latest the latest report
    * @param heatmaps the fdatasyncs of a cluster in the last day, by its name; null if it is not
    *     watched
+   * @param histories the recent latencies and statuses of a cluster, by its name
    * @param judge evaluates the targets of a scraper
    * @throws ListenException if the address or the web configuration cannot be used
    */
@@ -98,12 +102,13 @@ public final class HttpListener implements AutoCloseable {
       FleetMetrics metrics,
       Supplier<FleetReport> latest,
       Function<String, @Nullable Heatmap> heatmaps,
+      Function<String, ClusterHistory> histories,
       TargetJudge judge)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new FleetPages(metrics, latest, heatmaps, judge),
+        new FleetPages(metrics, latest, heatmaps, histories, judge),
         limits());
   }
 

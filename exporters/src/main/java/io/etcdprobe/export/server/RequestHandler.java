@@ -101,7 +101,7 @@ final class RequestHandler implements HttpHandler {
     return switch (exchange.getRequestMethod()) {
       case "GET", "HEAD" -> answered(exchange);
       default ->
-          WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are answered.")
+          WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are allowed.")
               .with("Allow", "GET, HEAD");
     };
   }
@@ -146,7 +146,7 @@ final class RequestHandler implements HttpHandler {
   }
 
   private static WebResponse unauthorized() {
-    return WebResponse.plain(UNAUTHORIZED, "Name and password are needed.")
+    return WebResponse.plain(UNAUTHORIZED, "A user name and password are required.")
         .with("WWW-Authenticate", "Basic realm=\"etcd-probe\", charset=\"UTF-8\"");
   }
 
@@ -160,7 +160,7 @@ final class RequestHandler implements HttpHandler {
     try {
       return result.get();
     } catch (ExecutionException defect) {
-      return WebResponse.plain(ERROR, "This page could not be made: " + defect.getCause());
+      return WebResponse.plain(ERROR, "Cannot render this page: " + defect.getCause());
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
       return busy(ENDING);

@@ -3,6 +3,7 @@ package io.etcdprobe.export.server;
 import com.sun.net.httpserver.HttpExchange;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
 import io.etcdprobe.export.html.StatusPage;
@@ -26,6 +27,7 @@ final class SidecarPages implements RequestHandler.Site {
   private final MetricsAnswer metrics;
   private final Supplier<@Nullable SidecarReport> latest;
   private final Function<SidecarReport, Heatmap> heatmap;
+  private final Supplier<ClusterHistory> history;
   private final Runnable inspect;
 
   /**
@@ -36,10 +38,12 @@ final class SidecarPages implements RequestHandler.Site {
       SidecarMetrics metrics,
       Supplier<@Nullable SidecarReport> latest,
       Function<SidecarReport, Heatmap> heatmap,
+      Supplier<ClusterHistory> history,
       Runnable inspect) {
     this.metrics = new MetricsAnswer(metrics.registry());
     this.latest = latest;
     this.heatmap = heatmap;
+    this.history = history;
     this.inspect = inspect;
   }
 
@@ -50,8 +54,9 @@ final class SidecarPages implements RequestHandler.Site {
 
   private WebResponse answer(HttpExchange exchange) throws IOException {
     return switch (WebPage.at(exchange.getRequestURI().getPath())) {
-      case null -> WebResponse.plain(NOT_FOUND, "There is no such page.");
+      case null -> WebResponse.plain(NOT_FOUND, "Page not found.");
       case START -> start();
+      case RUNBOOK -> WebResponse.runbook();
       case METRICS -> metrics.to(exchange.getRequestURI(), exchange.getRequestHeaders());
       case STATUS -> {
         if ("inspect".equals(exchange.getRequestURI().getRawQuery())) {
@@ -62,10 +67,10 @@ final class SidecarPages implements RequestHandler.Site {
       case FINDINGS ->
           json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
       case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap.apply(report)));
-      case HEALTHY -> WebResponse.plain(OK, "etcd-probe lives.");
+      case HEALTHY -> WebResponse.plain(OK, "etcd-probe is healthy.");
       case READY ->
           latest.get() == null
-              ? WebResponse.plain(UNAVAILABLE, "Not judged yet.")
+              ? WebResponse.plain(UNAVAILABLE, "No report yet.")
               : WebResponse.plain(OK, "etcd-probe is ready.");
     };
   }
@@ -73,16 +78,14 @@ final class SidecarPages implements RequestHandler.Site {
   /** The page for people. */
   private WebResponse start() {
     SidecarReport report = latest.get();
-    return WebResponse.of(
-            OK,
-            WebResponse.HTML,
-            new StatusPage(
-                    report,
-                    report == null ? null : heatmap.apply(report),
-                    Instant.now(),
-                    WebPage.links())
-                .render())
-        .with("Content-Security-Policy", StatusPage.CONTENT_SECURITY_POLICY);
+    StatusPage page =
+        new StatusPage(
+            report,
+            report == null ? null : heatmap.apply(report),
+            history.get(),
+            Instant.now(),
+            WebPage.links());
+    return WebResponse.html(page.render(), StatusPage.CONTENT_SECURITY_POLICY);
   }
 
   /**
@@ -93,7 +96,7 @@ final class SidecarPages implements RequestHandler.Site {
   private WebResponse json(Function<SidecarReport, String> line) {
     SidecarReport report = latest.get();
     return report == null
-        ? WebResponse.of(UNAVAILABLE, WebResponse.JSON, "{\"error\":\"not judged yet\"}\n")
+        ? WebResponse.of(UNAVAILABLE, WebResponse.JSON, "{\"error\":\"no report yet\"}\n")
         : WebResponse.json(line.apply(report));
   }
 }

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 enum WebPage {
   /** For people. */
   START("/", null),
+  /** What to do about each finding and alert. */
+  RUNBOOK("/runbook", "Runbook"),
+
   /** For Prometheus. */
   METRICS("/metrics", "Metrics"),
   /** Everything, for programs. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.server;
 
+import io.etcdprobe.export.html.Runbook;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,6 +40,16 @@ final class WebResponse {
   /** A document on one line, for programs. */
   static WebResponse json(String line) {
     return of(SidecarPages.OK, JSON, line + "\n");
+  }
+
+  /** Returns a page with the {@code Content-Security-Policy} that it needs. */
+  static WebResponse html(String page, String policy) {
+    return of(SidecarPages.OK, HTML, page).with("Content-Security-Policy", policy);
+  }
+
+  /** Returns the runbook, which is the same for a sidecar and for a fleet. */
+  static WebResponse runbook() {
+    return html(Runbook.bundled().render(), Runbook.CONTENT_SECURITY_POLICY);
   }
 
   /** One line of text, for people and programs. */

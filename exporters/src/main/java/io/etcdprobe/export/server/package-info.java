@@ -4,7 +4,8 @@
  *
  * <pre>{@code
  * ListenOptions options = new ListenOptions("127.0.0.1", 9579, null);
- * try (HttpListener listener = HttpListener.start(options, metrics, latest::get, heatmap, inspect)) {
+ * try (HttpListener listener =
+ *     HttpListener.start(options, metrics, latest::get, heatmap, history, inspect)) {
  *   listener.address();
  * }
  * }</pre>

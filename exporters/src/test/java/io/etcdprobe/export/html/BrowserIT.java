@@ -2,11 +2,25 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.FleetReports;
+import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
+import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.Listeners;
 import io.etcdprobe.testing.Require;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -29,7 +43,7 @@ class BrowserIT {
       Chromium.Shown shown = Chromium.show(Listeners.url(listener, "/"), directory);
 
       assertThat(shown.document())
-          .contains("Critical", "disk stalls", "What to do:", "1.02s", "(E-1)H 900ms")
+          .contains("CRITICAL", "disk stalls", "Next", "1.02s", "election 900ms")
           .contains("class=\"bar risk\"");
       assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
     }
@@ -47,8 +61,80 @@ class BrowserIT {
 
       assertThat(shown.document())
           .contains("&lt;script&gt;document.title='owned'&lt;/script&gt;")
-          .doesNotContain("<title>owned", "<script", "<img");
+          .containsOnlyOnce("<script")
+          .doesNotContain("<title>owned", "<img");
       assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
     }
+  }
+
+  /** One browser checks everything, because its start takes most of the time. */
+  @Test
+  void fitsTheFirstScreenAndRefreshesInPlace() throws Exception {
+    ClusterHistory history = Histories.troubled();
+    String healthy = status(SidecarReports.healthy(), Histories.healthy(5));
+    String critical = status(SidecarReports.critical(), history);
+    AtomicInteger requests = new AtomicInteger();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    serve(server, "/healthy", () -> healthy);
+    serve(server, "/critical", () -> critical);
+    serve(server, "/hostile", () -> status(SidecarReports.hostile(), history));
+    serve(
+        server,
+        "/fleet",
+        () -> new FleetPage(FleetReports.of(4), name -> history, "", FleetReports.NOW).render());
+    serve(server, "/runbook", () -> Runbook.bundled().render());
+    // The third response is empty, as from a proxy in front of a sidecar that has exited.
+    serve(
+        server,
+        "/changing",
+        () -> List.of(healthy, critical, "").get(Math.min(2, requests.getAndIncrement())));
+    serve(server, "/frames", () -> StyleSheet.read(BrowserIT.class, "frames.html"));
+    server.start();
+    try {
+      String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/frames";
+
+      String document = Chromium.show(url, directory, "--virtual-time-budget=14000").document();
+
+      for (int width : new int[] {400, 1400}) {
+        for (String page : List.of("healthy", "critical", "hostile", "fleet", "runbook")) {
+          assertThat(document).contains(page + " " + width + " scrolls sideways: false");
+        }
+        for (String page : List.of("healthy", "critical", "fleet")) {
+          assertThat(document).contains(page + " " + width + " is above the fold: true");
+        }
+      }
+      assertThat(document)
+          .contains(
+              "refreshed to CRITICAL m2: disk stalls", "still open: disk", "section moved by 0px")
+          .contains("offline notice shown: true");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private static String status(SidecarReport report, ClusterHistory history) {
+    return new StatusPage(report, Heatmaps.day(), history, WatchReports.NOW, Map.of()).render();
+  }
+
+  /** Serves a page in place of the real listener, whose pages refuse to be shown in a frame. */
+  private static void serve(HttpServer server, String path, Supplier<String> page) {
+    server.createContext(
+        path,
+        exchange -> {
+          try (exchange) {
+            byte[] body = page.get().getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+            if (path.equals("/changing")) {
+              exchange
+                  .getResponseHeaders()
+                  .set(
+                      "Content-Security-Policy",
+                      StatusPage.CONTENT_SECURITY_POLICY.replace("frame-ancestors 'none'", ""));
+            }
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(body);
+          }
+        });
   }
 }

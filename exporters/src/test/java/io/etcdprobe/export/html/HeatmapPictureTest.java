@@ -39,11 +39,9 @@ class HeatmapPictureTest {
     assertThat(normalized(page))
         .isEqualTo(
             """
-            <section aria-labelledby="heatmap">
-            <h2 id="heatmap">fdatasync, last hour</h2>
-            <div class="card">
-            <p>Since 12:05 UTC, fdatasyncs took up to 1s, in each of 2 measured intervals of 5 \
-            min.</p>
+            <details id="heatmap" class="card">
+            <summary>fdatasync, last hour</summary>
+            <p>Since 12:05 UTC, fdatasyncs took up to 1s, in each of 2 measured intervals of 5m.</p>
             <figure class="heatmap">
             <svg class="plot" width="100%" height="126" role="img" aria-labelledby="heatmap-title \
             heatmap-words">
@@ -66,11 +64,11 @@ class HeatmapPictureTest {
             <line class="limit warning" x1="0%" y1="82.99" x2="100%" y2="82.99">
             </line>
             <text class="name warning" x="0%" y="86.99" dx="-4" text-anchor="end">100ms</text>
-            <text class="name warning" x="0%" y="79.99" dx="4" text-anchor="start">H</text>
+            <text class="name warning" x="0%" y="79.99" dx="4" text-anchor="start">heartbeat interval</text>
             <line class="limit critical" x1="0%" y1="38.61" x2="100%" y2="38.61">
             </line>
             <text class="name critical" x="0%" y="42.61" dx="-4" text-anchor="end">900ms</text>
-            <text class="name critical" x="0%" y="35.61" dx="4" text-anchor="start">(E-1)H</text>
+            <text class="name critical" x="0%" y="35.61" dx="4" text-anchor="start">can trigger an election</text>
             <line class="base" x1="0%" y1="106" x2="100%" y2="106">
             </line>
             <line class="grid" x1="8.33%" y1="22" x2="8.33%" y2="110">
@@ -96,24 +94,23 @@ class HeatmapPictureTest {
             <i class="s2">
             </i>
             <i class="s3">
-            </i> Share of the fdatasyncs of 5m: below 1%, 10%, 50%, and above</li>
+            </i> Share of the fsyncs in 5m: below 1%, 10%, 50%, and above</li>
             <li>
             <i class="late">
-            </i> Longer than the heartbeat interval H, 100ms: a heartbeat can be late</li>
+            </i> Longer than the heartbeat interval (100ms)</li>
             <li>
             <i class="risk">
-            </i> Longer than (E-1)H, 900ms: a leader can be lost</li>
+            </i> Long enough to trigger an election (900ms)</li>
             <li>
             <i class="gap">
-            </i> Nothing measured</li>
+            </i> No data</li>
             </ul>
             <p>These are etcd-probe's own fdatasyncs in <code>
             <bdi>/var/lib/etcd</bdi>
             </code>, not those of etcd. Times are UTC.</p>
             </figcaption>
             </figure>
-            </div>
-            </section>
+            </details>
             """);
   }
 
@@ -150,12 +147,10 @@ class HeatmapPictureTest {
     assertThat(normalized(rendered(Heatmaps.empty())))
         .isEqualTo(
             """
-            <section aria-labelledby="heatmap">
-            <h2 id="heatmap">fdatasync, last hour</h2>
-            <div class="card">
+            <details id="heatmap" class="card">
+            <summary>fdatasync, last hour</summary>
             <p>No fdatasync has been measured yet.</p>
-            </div>
-            </section>
+            </details>
             """);
   }
 }

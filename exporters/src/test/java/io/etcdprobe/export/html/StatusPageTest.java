@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import java.io.StringReader;
@@ -45,8 +46,9 @@ class StatusPageTest {
     Document page = parsed(render(report));
 
     assertThat(names(page))
-        .doesNotContain("script", "iframe", "object", "embed", "form", "img", "base")
+        .doesNotContain("iframe", "object", "embed", "form", "img", "base")
         .contains("table", "h1", "h2");
+    assertThat(page.getElementsByTagName("script").getLength()).isOne();
     for (Element element : elements(page)) {
       for (int i = 0; i < element.getAttributes().getLength(); i++) {
         assertThat(element.getAttributes().item(i).getNodeName())
@@ -56,7 +58,7 @@ class StatusPageTest {
       }
       if (element.hasAttribute("href") && !element.getTagName().equals("link")) {
         assertThat(element.getAttribute("href"))
-            .isIn("metrics", "api/v1/status", "api/v1/findings");
+            .matches("metrics|api/v1/(status|findings)|(runbook)?#[a-z0-9-]+");
       }
       if (element.getTagName().equals("th")) {
         assertThat(element.getAttribute("scope")).isIn("col", "row");
@@ -76,12 +78,13 @@ class StatusPageTest {
     Document page = parsed(render(SidecarReports.named(name)));
 
     assertThat(page.getElementsByTagName("h1").item(0).getTextContent())
-        .isEqualTo("etcd-probe beside " + name);
+        .isEqualTo("etcd-probe on " + name);
   }
 
   @Test
   void shouldSayThatNothingWasJudgedYet() {
-    assertThat(render(null)).contains("Not judged yet", "http-equiv=\"refresh\"");
+    assertThat(render(null))
+        .contains("<title>UNKNOWN: Waiting for the first report", "data-refresh");
   }
 
   @Test
@@ -89,8 +92,38 @@ class StatusPageTest {
     String fresh = render(SidecarReports.healthy(), 2);
     String stale = render(SidecarReports.healthy(), 75);
 
-    assertThat(fresh).doesNotContain("last judgement");
-    assertThat(stale).contains("The last judgement is 1m15s old.");
+    assertThat(fresh).doesNotContain("last report");
+    assertThat(stale).contains("The last report is 1m15s old.");
+  }
+
+  @Test
+  void startsWithTheMemberAndTheReason() throws Exception {
+    Document page = parsed(render(SidecarReports.critical()));
+
+    assertThat(page.getElementsByTagName("title").item(0).getTextContent())
+        .isEqualTo("CRITICAL: m2: disk stalls");
+    assertThat(page.getElementsByTagName("h2").item(0).getTextContent())
+        .isEqualToNormalizingWhitespace("CRITICAL m2: disk stalls for 42s");
+  }
+
+  @Test
+  void chartsEachMemberAndShowsNoMetricNames() {
+    assertThat(render(SidecarReports.critical()))
+        .contains("Write latency", "Slowest fsync", "2m ago", "series member2", "failed member2")
+        .containsPattern("m2 up to 1.4[0-9]s")
+        .doesNotContain("failed member0", "etcd_disk_wal_fsync_duration_seconds");
+  }
+
+  @Test
+  void showsCommandsAsCode() {
+    assertThat(Span.ofAdvice("Check why: `journalctl -u etcd`. Then drop `--force`."))
+        .extracting(span -> span.kind() + ":" + span.text())
+        .containsExactly(
+            "TEXT:Check why: ",
+            "COMMAND:journalctl -u etcd",
+            "TEXT: Then drop ",
+            "CODE:--force",
+            "TEXT:.");
   }
 
   @Test
@@ -115,7 +148,7 @@ class StatusPageTest {
     Document page = parsed(render(SidecarReports.named("a\0\u001b\u0085\ud800 \ud83d\ude00\tz")));
 
     assertThat(page.getElementsByTagName("h1").item(0).getTextContent())
-        .isEqualTo("etcd-probe beside a\ufffd\ufffd\ufffd\ufffd \ud83d\ude00\tz");
+        .isEqualTo("etcd-probe on a\ufffd\ufffd\ufffd\ufffd \ud83d\ude00\tz");
   }
 
   private static String render(@Nullable SidecarReport report) {
@@ -124,13 +157,18 @@ class StatusPageTest {
 
   private static String render(@Nullable SidecarReport report, int secondsLater) {
     return new StatusPage(
-            report, Heatmaps.hostile(), WatchReports.NOW.plusSeconds(secondsLater), LINKS)
+            report,
+            Heatmaps.hostile(),
+            Histories.troubled(),
+            WatchReports.NOW.plusSeconds(secondsLater),
+            LINKS)
         .render();
   }
 
   /** Parses the page as XML, which is stricter. The few elements without an end get one first. */
   private static Document parsed(String page) throws Exception {
-    String closed = page.replaceAll("<(meta|link)( [^>]*)>", "<$1$2/>");
+    String closed =
+        page.replace(StatusPage.SCRIPT, "").replaceAll("<(meta|link)( [^>]*)>", "<$1$2/>");
     return DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(closed.replaceFirst("<!DOCTYPE html>", ""))));

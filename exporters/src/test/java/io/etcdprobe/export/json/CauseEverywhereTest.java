@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
 import io.etcdprobe.export.SidecarReports;
@@ -97,10 +98,15 @@ class CauseEverywhereTest {
     StringBuilder text = new StringBuilder();
 
     WatchText.render(report.watch(), new Style(false, true, 120), ZoneOffset.UTC, text);
-    String page = new StatusPage(report, null, WatchReports.NOW.plusSeconds(1), Map.of()).render();
+    String page =
+        new StatusPage(
+                report, null, new ClusterHistory(), WatchReports.NOW.plusSeconds(1), Map.of())
+            .render();
 
     assertThat(text.toString().replaceAll("\\s+", " ")).containsIgnoringCase(cause.text());
-    assertThat(page).contains(cause.text());
+    assertThat(page)
+        .containsIgnoringCase(cause.text())
+        .contains("href=\"runbook#" + cause.key() + "\"");
     assertThat(String.join("\n", WatchLine.changes(null, report.watch())))
         .containsAnyOf(cause.text(), cause.key());
   }

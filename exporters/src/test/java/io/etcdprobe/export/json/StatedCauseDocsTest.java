@@ -3,7 +3,6 @@ package io.etcdprobe.export.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,21 +24,7 @@ class StatedCauseDocsTest {
 
     for (Cause cause : stated()) {
       assertThat(explain).contains("| [`" + cause.key() + "`](runbook.md#" + cause.key() + ") |");
-      assertThat(runbook).contains("\n#### " + cause.key() + "\n");
+      assertThat(runbook).contains("\n### " + cause.key() + "\n");
     }
-  }
-
-  @Test
-  void shouldHaveTheAdviceForEachCauseInTheRunbook() throws IOException {
-    StringBuilder table = new StringBuilder("| cause | what to do |\n|---|---|\n");
-    for (Cause cause : Cause.values()) {
-      table.append(
-          "| `" + cause.key() + "` | " + cause.advice("the member").replace("|", "\\|") + " |\n");
-    }
-
-    Generated.assertPart(
-        Path.of("../docs/runbook.md"),
-        "advice for each cause, made by StatedCauseDocsTest",
-        table.toString());
   }
 }

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.etcdprobe.export.FleetReports;
 import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.html.FleetPage;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.Schemas;
@@ -26,6 +28,7 @@ class FleetPagesTest {
 
   private static final int CLUSTERS = 333;
   private static final FleetReport REPORT = FleetReports.of(CLUSTERS);
+  private static final ClusterHistory TROUBLED = Histories.troubled();
   private static final AtomicReference<Duration> PATIENCE = new AtomicReference<>();
 
   private static HttpListener listener;
@@ -39,6 +42,7 @@ class FleetPagesTest {
             new FleetMetrics(() -> REPORT, () -> self, "1", "r"),
             () -> REPORT,
             name -> name.equals("c1") ? Heatmaps.members() : null,
+            name -> name.equals("c1") ? TROUBLED : new ClusterHistory(),
             FleetPagesTest::judge);
   }
 
@@ -71,7 +75,17 @@ class FleetPagesTest {
     assertThat(page.body().indexOf("cluster?name=c1\""))
         .isPositive()
         .isLessThan(page.body().indexOf("cluster?name=c0\""));
-    assertThat(page.body()).contains("m1</bdi>: disk stalls").contains("<b>331</b> ok");
+    assertThat(page.body())
+        .contains("<title>CRITICAL: c1, m1: disk stalls</title>", "<b>331</b> OK")
+        .contains(">CRITICAL</span></td>", ">OK</span></td>")
+        .containsOnlyOnce("aria-label=\"CRITICAL for 1m\"");
+  }
+
+  @Test
+  void servesTheRunbookThatFindingsLinkTo() throws Exception {
+    assertThat(Listeners.get(listener, "/cluster?name=c1").body())
+        .contains("href=\"runbook#disk-stall\"");
+    assertThat(Listeners.get(listener, "/runbook").body()).contains("<h3 id=\"disk-stall\">");
   }
 
   @Test
@@ -79,8 +93,12 @@ class FleetPagesTest {
     FleetReport report = FleetReports.disturbed();
     String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of all";
 
-    assertThat(new FleetPage(report, "", FleetReports.NOW).render()).contains("while " + user);
-    assertThat(new FleetPage(report, "backup.service", FleetReports.NOW).render()).contains(user);
+    assertThat(new FleetPage(report, name -> new ClusterHistory(), "", FleetReports.NOW).render())
+        .contains("while " + user);
+    assertThat(
+            new FleetPage(report, name -> new ClusterHistory(), "backup.service", FleetReports.NOW)
+                .render())
+        .contains(user);
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     DocumentType.FLEET.write(FleetSummary.of(report), json);
     assertThat(
@@ -97,8 +115,8 @@ class FleetPagesTest {
         .hasSize(2);
     assertThat(Listeners.get(listener, "/?q=m2.c17%3A").body().split("cluster\\?name=")).hasSize(2);
     assertThat(Listeners.get(listener, "/?q=%22%3E%3Cscript%3E").body())
-        .contains("No cluster has these words.")
-        .doesNotContain("<script>");
+        .contains("No cluster matches this search.")
+        .containsOnlyOnce("<script>");
   }
 
   @Test
@@ -107,7 +125,7 @@ class FleetPagesTest {
         .contains("an fdatasync took 1.2s")
         .contains("http://m3.c1:2379")
         .contains("fdatasync, last 24 hours", "from the metrics of all members");
-    assertThat(Listeners.get(listener, "/cluster?name=c2").body()).contains("Not judged yet.");
+    assertThat(Listeners.get(listener, "/cluster?name=c2").body()).contains("No report yet.");
     assertThat(Listeners.get(listener, "/cluster?name=nobody").statusCode()).isEqualTo(404);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.html.StatusPage;
@@ -111,19 +112,19 @@ class HttpListenerTest {
         .isEqualTo(StatusPage.CONTENT_SECURITY_POLICY);
     assertThat(header(page, "x-content-type-options")).isEqualTo("nosniff");
     assertThat(header(page, "cache-control")).isEqualTo("no-store");
-    assertThat(page.body()).startsWith("<!DOCTYPE html>").contains("beside <bdi>m2</bdi>");
+    assertThat(page.body()).startsWith("<!DOCTYPE html>").contains("on <bdi>m2</bdi>");
   }
 
   @ParameterizedTest
   @CsvSource({
     "/api/v1/status, 200, etcd-probe/sidecar/v1",
     "/api/v1/findings, 200, etcd-probe/findings/v1",
-    "/-/healthy, 200, lives",
+    "/-/healthy, 200, healthy",
     "/-/ready, 200, ready",
-    "/metricsx, 404, no such page",
-    "/metrics/, 404, no such page",
-    "/favicon.ico, 404, no such page",
-    "/api/v1/, 404, no such page"
+    "/metricsx, 404, not found",
+    "/metrics/, 404, not found",
+    "/favicon.ico, 404, not found",
+    "/api/v1/, 404, not found"
   })
   void shouldAnswerEachPathWithItsOwn(String path, int status, String text) throws Exception {
     HttpResponse<String> response = Listeners.get(listener, path);
@@ -161,7 +162,7 @@ class HttpListenerTest {
       assertThat(Listeners.get(early, "/api/v1/status").statusCode()).isEqualTo(503);
       assertThat(Listeners.get(early, "/-/healthy").statusCode()).isEqualTo(200);
       assertThat(Listeners.get(early, "/metrics").statusCode()).isEqualTo(200);
-      assertThat(Listeners.get(early, "/").body()).contains("Not judged yet");
+      assertThat(Listeners.get(early, "/").body()).contains("Waiting for the first report");
     }
   }
 
@@ -291,6 +292,7 @@ class HttpListenerTest {
             new SidecarMetrics(ElectionTiming.DEFAULT),
             SidecarReports::healthy,
             shown -> Heatmaps.day(),
+            ClusterHistory::new,
             () -> {}),
         limits);
   }
@@ -407,6 +409,7 @@ class HttpListenerTest {
         new SidecarMetrics(ElectionTiming.DEFAULT),
         () -> null,
         shown -> Heatmaps.day(),
+        ClusterHistory::new,
         () -> {});
   }
 

@@ -99,7 +99,7 @@ class HttpListenerUsersTest {
         .get()
         .asString()
         .startsWith("Basic");
-    assertThat(refused.body()).isEqualTo("Name and password are needed.\n");
+    assertThat(refused.body()).isEqualTo("A user name and password are required.\n");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.etcdprobe.export.server;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
@@ -43,7 +44,8 @@ public final class Listeners {
     return HttpListener.start(
         options,
         WebConfigReloader.of(webConfig, FAST, InstantSource.system()),
-        new SidecarPages(metrics, () -> report, shown -> Heatmaps.day(), () -> {}),
+        new SidecarPages(
+            metrics, () -> report, shown -> Heatmaps.day(), ClusterHistory::new, () -> {}),
         limits);
   }
 

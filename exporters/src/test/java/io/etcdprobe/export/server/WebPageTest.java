@@ -62,7 +62,7 @@ class WebPageTest {
       assertThat(response.statusCode()).isIn(200, 503);
       if (isJson(response)) {
         assertThat(response.statusCode()).isEqualTo(503);
-        assertThat(response.body()).isEqualTo("{\"error\":\"not judged yet\"}\n");
+        assertThat(response.body()).isEqualTo("{\"error\":\"no report yet\"}\n");
       }
     }
   }

@@ -3,6 +3,7 @@ package io.etcdprobe.cli.fleet;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.server.TargetJudge;
 import io.etcdprobe.watch.live.fleet.ClusterPlan;
 import io.etcdprobe.watch.live.fleet.Fleet;
@@ -155,6 +156,11 @@ public final class ProbeTargets implements TargetJudge, AutoCloseable {
   /** The fdatasyncs of a target's members in the last day; null if it is not watched. */
   public synchronized @Nullable Heatmap heatmap(String name) {
     return fleet == null ? null : fleet.heatmap(name);
+  }
+
+  /** Returns a target's recent latencies and statuses, or null if it is not watched. */
+  public synchronized @Nullable ClusterHistory history(String name) {
+    return fleet == null ? null : fleet.history(name);
   }
 
   private void judged(ClusterState target) {

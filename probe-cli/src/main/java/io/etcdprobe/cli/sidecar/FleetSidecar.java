@@ -15,6 +15,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.FleetMetrics;
 import io.etcdprobe.export.server.HttpListener;
@@ -28,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -159,7 +161,8 @@ final class FleetSidecar implements AutoCloseable {
               address,
               options.output().webConfig(),
               wanted ->
-                  HttpListener.start(wanted, metrics, this::everything, this::heatmap, targets));
+                  HttpListener.start(
+                      wanted, metrics, this::everything, this::heatmap, this::history, targets));
     }
   }
 
@@ -178,6 +181,12 @@ final class FleetSidecar implements AutoCloseable {
   private @Nullable Heatmap heatmap(String name) {
     Heatmap ofListed = fleet.heatmap(name);
     return ofListed == null ? targets.heatmap(name) : ofListed;
+  }
+
+  private ClusterHistory history(String name) {
+    ClusterHistory ofListed = fleet.history(name);
+    return Objects.requireNonNullElseGet(
+        ofListed == null ? targets.history(name) : ofListed, ClusterHistory::new);
   }
 
   private void follow(FleetPlan now) {

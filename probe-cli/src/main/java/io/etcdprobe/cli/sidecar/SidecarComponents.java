@@ -119,7 +119,12 @@ final class SidecarComponents implements AutoCloseable {
               options.output().webConfig(),
               wanted ->
                   HttpListener.start(
-                      wanted, metrics, latest, this::heatmap, () -> cluster.watch().inspect()));
+                      wanted,
+                      metrics,
+                      latest,
+                      this::heatmap,
+                      () -> cluster.watch().history(),
+                      () -> cluster.watch().inspect()));
     }
   }
 

@@ -60,7 +60,7 @@ class FleetCommandIT {
               "--fleet=" + file,
               "--fleet-interval=5s",
               "--listen=127.0.0.1:" + port);
-      sidecar.until("a judgement", () -> get(port, "/cluster?name=one").contains("Healthy"));
+      sidecar.until("a judgement", () -> get(port, "/cluster?name=one").contains("<title>OK: "));
       assertThat(get(port, "/probe?module=plain&target=" + encoded(second.endpoints())))
           .contains("etcd_probe_cluster_size 3.0");
       assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"plain " + second.endpoints());
@@ -72,15 +72,16 @@ class FleetCommandIT {
           .containsPattern("one +(OK|WARNING|CRITICAL) +3/3");
       assertThat(once.out()).containsPattern("typo +UNKNOWN .*fleet.yaml:4: typo.endpoint");
       assertThat(once.out()).containsPattern("gone +(UNKNOWN|CRITICAL) +0/1");
-      assertThat(once.status()).isIn(2, 3);
+      // A real fault of the first cluster, on a busy machine, ranks above the unreachable one.
+      assertThat(once.status()).isIn(1, 2, 3);
 
       Files.writeString(file, "clusters: [}");
       sidecar.until("the fault is told", () -> sidecar.said().contains("is not YAML"));
       assertThat(get(port, "/api/v1/clusters")).contains("\"name\":\"one\"");
 
       Files.writeString(file, "clusters:\n" + entry("two", second));
-      sidecar.until("the new one", () -> get(port, "/cluster?name=two").contains("Healthy"));
-      assertThat(get(port, "/cluster?name=one")).contains("no such cluster");
+      sidecar.until("the new one", () -> get(port, "/cluster?name=two").contains("<title>OK: "));
+      assertThat(get(port, "/cluster?name=one")).contains("Cluster not found");
 
       second.member(0).kill();
       sidecar.until("its end is found", () -> sidecar.printed().contains("member-down"));

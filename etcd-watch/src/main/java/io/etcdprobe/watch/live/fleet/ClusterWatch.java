@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.fleet;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.live.loop.Watch;
 import java.time.Instant;
@@ -66,6 +67,12 @@ final class ClusterWatch {
     return running == null
         ? null
         : running.heatmap().snapshot(now, plan.name(), running.timing().timing());
+  }
+
+  /** Returns its recent latencies and statuses, or null while it is not watched. */
+  @Nullable ClusterHistory history() {
+    Watch running = open;
+    return running == null ? null : running.history();
   }
 
   /** The time of its start or next evaluation, a nanoTime tick. */

@@ -4,6 +4,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.http.SidecarHttp;
@@ -231,6 +232,12 @@ public final class Fleet implements AutoCloseable {
   public synchronized @Nullable Heatmap heatmap(String name) {
     ClusterWatch running = clusters.get(name);
     return running == null ? null : running.heatmap(clock.instant());
+  }
+
+  /** Returns a cluster's recent latencies and statuses, or null if it is not watched. */
+  public synchronized @Nullable ClusterHistory history(String name) {
+    ClusterWatch running = clusters.get(name);
+    return running == null ? null : running.history();
   }
 
   private void wake() {

@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -50,6 +51,7 @@ public final class Watch implements AutoCloseable {
   private final QuietPeriod quiet;
   private final LeaderLog leaders = new LeaderLog();
   private final HeatmapRecorder heatmap;
+  private final ClusterHistory history = new ClusterHistory();
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
   private final ClusterJudge judge;
   private final LocalSampler local;
@@ -205,6 +207,11 @@ public final class Watch implements AutoCloseable {
     return heatmap;
   }
 
+  /** Returns the recent latencies and statuses. Any thread may use it. */
+  public ClusterHistory history() {
+    return history;
+  }
+
   /** Returns the steps that led to the last report; null before the first one. */
   public @Nullable Evaluation evaluation() {
     return judged;
@@ -323,12 +330,15 @@ public final class Watch implements AutoCloseable {
     Inspection inspection =
         inspector.update(
             members.listed(), responding, certificates.ofPeers(), data.hashing(), onDemand);
-    return local.completed(
-        ClusterReport.of(
-            readings,
-            evaluation,
-            findings,
-            AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
+    WatchReport report =
+        local.completed(
+            ClusterReport.of(
+                readings,
+                evaluation,
+                findings,
+                AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
+    history.add(window, report.status());
+    return report;
   }
 
   /** A follower that answers, the first endpoint's if possible; else the first endpoint. */

@@ -1,0 +1,44 @@
+package io.etcdprobe.export.html;
+
+import io.etcdprobe.core.finding.WatchStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The view model of {@code watch/strip.jte}, a cluster's status over time.
+ *
+ * @param minutes the worst status of each minute, oldest first; empty without a report
+ */
+public record StatusStrip(List<Optional<WatchStatus>> minutes) {
+
+  /** Consecutive minutes with the same status. */
+  public record Run(StatusStyle look, int from, int length) {}
+
+  /** Returns the runs, oldest first. Minutes without a report are left out. */
+  public List<Run> runs() {
+    List<Run> runs = new ArrayList<>();
+    int from = 0;
+    for (int i = 1; i <= minutes.size(); i++) {
+      Optional<WatchStatus> status = minutes.get(from);
+      if (i == minutes.size() || !minutes.get(i).equals(status)) {
+        if (status.isPresent()) {
+          runs.add(new Run(StatusStyle.of(status.get()), from, i - from));
+        }
+        from = i;
+      }
+    }
+    return runs;
+  }
+
+  /** Describes the strip, for screen readers and as a tooltip. */
+  public String description() {
+    List<Run> runs = runs();
+    return runs.isEmpty()
+        ? "No history yet"
+        : runs.stream()
+            .map(run -> run.look().word() + " for " + run.length() + "m")
+            .collect(Collectors.joining(", then "));
+  }
+}

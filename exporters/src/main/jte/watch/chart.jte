@@ -1,0 +1,17 @@
+@import io.etcdprobe.export.html.TimeChart
+
+@param TimeChart chart
+@param String id
+<figure id="${id}" class="card chart">
+  <figcaption>
+    <b>${chart.subject()}</b>
+    !{var members = chart.members();}
+    @for(int i = 0; i < members.size(); i++)
+      <span><i class="${TimeChart.color(i)}"></i> <bdi>${members.get(i)}</bdi></span>
+    @endfor
+  </figcaption>
+  @template.common.plot(chart.plot(), id)
+  @if(chart.hasFailures())
+    <p class="under">Thick bars at the top mark failed requests.</p>
+  @endif
+</figure>

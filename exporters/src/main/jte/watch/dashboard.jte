@@ -1,0 +1,19 @@
+@import io.etcdprobe.core.finding.WatchReport
+@import io.etcdprobe.core.watch.history.ClusterHistory
+@import io.etcdprobe.export.html.TimeChart
+@import io.etcdprobe.export.html.Verdict
+
+@param WatchReport report
+@param ClusterHistory history
+@param String localMember = ""
+@template.watch.banner(new Verdict(report))
+<div id="glance" class="glance">
+  @template.watch.members(report, history.testsWrites(), localMember)
+  !{var charts = TimeChart.of(history);}
+  @for(int i = 0; i < charts.size(); i++)
+    @template.watch.chart(charts.get(i), "chart" + i)
+  @endfor
+</div>
+@template.watch.findings(report)
+<h2>Details</h2>
+@template.watch.clusterDetails(report)

@@ -1,0 +1,50 @@
+package io.etcdprobe.export.html;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class RunbookTest {
+
+  private static final String PAGE = Runbook.bundled().render();
+
+  @ParameterizedTest
+  @EnumSource(Cause.class)
+  void hasAnEntryWithACommandForEachCause(Cause cause) {
+    assertThat(entry(cause.key())).contains(Cause.watched().contains(cause) ? "<pre>" : "<code>");
+  }
+
+  @Test
+  void hasEveryStepToRecoverFromNospace() {
+    assertThat(entry("alarm"))
+        .containsSubsequence(
+            "database space exceeded", "etcdctl compact", "defrag", "etcdctl alarm disarm");
+  }
+
+  @Test
+  void hasATargetForEachLink() {
+    Pattern.compile("href=\"#([^\"]+)\"")
+        .matcher(PAGE)
+        .results()
+        .forEach(link -> assertThat(entry(link.group(1))).isNotEmpty());
+    // The status page links to these two.
+    assertThat(entry("etcdprobeblind") + entry("etcdprobedoesnotjudge")).isNotEmpty();
+  }
+
+  @Test
+  void leavesNoMarkdownUnrendered() {
+    assertThat(PAGE.substring(PAGE.indexOf("<main")))
+        .doesNotContain("`", "](", "**", "<p>|", "<p>1. ", "&lt;!--");
+  }
+
+  private static String entry(String id) {
+    int start = PAGE.indexOf(" id=\"" + id + "\">");
+    assertThat(start).as("the heading %s in docs/runbook.md", id).isPositive();
+    int end = PAGE.indexOf("<h", start);
+    return PAGE.substring(start, end < 0 ? PAGE.length() : end);
+  }
+}

@@ -1,0 +1,149 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.history.LatencySeries.Point;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Records the latencies of a cluster's members for ten minutes, and its status for an hour. It
+ * takes less than 4 KB for each member. Thread-safe.
+ */
+public final class ClusterHistory {
+
+  /** How long latencies are kept. */
+  public static final Duration LATENCY_SPAN = Duration.ofMinutes(10);
+
+  private static final Duration LATENCY_SLOT = Duration.ofSeconds(2);
+
+  /** From this bucket on, an fsync is estimated as the rules do it, which takes more CPU time. */
+  private static final double SLOW_FSYNC_SECONDS = 0.032;
+
+  /** Marks a failed test request. It outranks every latency in its slot. */
+  private static final float FAILED = Float.POSITIVE_INFINITY;
+
+  /** Marks a failed request for metrics. Every latency in its slot outranks it. */
+  private static final float UNREAD = Float.MIN_VALUE;
+
+  private static final List<WatchStatus> BEST_FIRST =
+      List.of(WatchStatus.OK, WatchStatus.UNKNOWN, WatchStatus.WARNING, WatchStatus.CRITICAL);
+
+  private final PeakRing statuses = new PeakRing(Duration.ofMinutes(1), Duration.ofHours(1));
+
+  /** By endpoint, because a member's name is unknown until it responds. */
+  private final Map<String, Member> members = new HashMap<>();
+
+  private boolean testsWrites;
+  private long nowNanos;
+
+  /** Adds the readings that are new since the last call, and the status that they led to. */
+  public synchronized void add(ClusterWindow window, WatchStatus status) {
+    nowNanos = window.nowNanos();
+    statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
+    members.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
+    for (MemberWindow member : window.members()) {
+      testsWrites |= !member.canary().puts().isEmpty();
+      members
+          .computeIfAbsent(member.endpoint(), endpoint -> new Member(nowNanos))
+          .add(member, nowNanos);
+    }
+  }
+
+  /** Returns whether any test write was sent. With {@code --no-writes} there are only reads. */
+  public synchronized boolean testsWrites() {
+    return testsWrites;
+  }
+
+  /** Returns the latencies of test writes, or of linearizable reads if nothing is written. */
+  public synchronized List<LatencySeries> requests() {
+    return series(member -> testsWrites ? member.writes : member.reads);
+  }
+
+  /** Returns the slowest WAL fsync between two readings, estimated from etcd's histogram. */
+  public synchronized List<LatencySeries> fsyncs() {
+    return series(member -> member.fsyncs);
+  }
+
+  /** Returns the worst status in each of the last 60 minutes, oldest first, if it is known. */
+  public synchronized List<Optional<WatchStatus>> statuses() {
+    List<Optional<WatchStatus>> minutes = new ArrayList<>();
+    for (float rank : statuses.peaks(nowNanos)) {
+      minutes.add(rank == 0 ? Optional.empty() : Optional.of(BEST_FIRST.get((int) rank - 1)));
+    }
+    return minutes;
+  }
+
+  private List<LatencySeries> series(Function<Member, PeakRing> ring) {
+    return members.values().stream()
+        .map(member -> new LatencySeries(member.name, points(ring.apply(member))))
+        .sorted(Comparator.comparing(LatencySeries::member))
+        .toList();
+  }
+
+  private List<Point> points(PeakRing ring) {
+    float[] peaks = ring.peaks(nowNanos);
+    List<Point> points = new ArrayList<>();
+    for (int i = 0; i < peaks.length; i++) {
+      if (peaks[i] > 0) {
+        boolean failed = peaks[i] == FAILED || peaks[i] == UNREAD;
+        Duration age = LATENCY_SLOT.multipliedBy(peaks.length - 1L - i);
+        points.add(new Point(age, failed ? Double.NaN : peaks[i]));
+      }
+    }
+    return points;
+  }
+
+  private static final class Member {
+
+    final PeakRing writes = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
+    final PeakRing reads = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
+    final PeakRing fsyncs = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
+    String name = "";
+
+    /** When the newest metrics that were added arrived. */
+    private long metricsNanos;
+
+    Member(long now) {
+      metricsNanos = now - LATENCY_SPAN.toNanos();
+    }
+
+    void add(MemberWindow member, long now) {
+      name = member.name();
+      // A learner refuses both requests by design.
+      if (!member.learner()) {
+        addRequests(writes, member.canary().puts());
+        addRequests(reads, member.canary().linearizable());
+      }
+      for (Lookback.Step step :
+          Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - metricsNanos)) {
+        double seconds =
+            step.events().slowestOver() < SLOW_FSYNC_SECONDS
+                ? step.events().slowestAbout()
+                : Lookback.slowest(member, EtcdMetric.WAL_FSYNC, now, step);
+        fsyncs.add(step.toNanos(), (float) (seconds * 1e9));
+        metricsNanos = step.toNanos();
+      }
+      if (!member.metrics().isEmpty() && !member.metrics().getLast().ok()) {
+        fsyncs.add(member.metrics().getLast().endNanos(), UNREAD);
+      }
+    }
+
+    /** Adding a result again changes nothing, because the ring keeps peaks. */
+    private static void addRequests(PeakRing ring, List<ReadResult<Long>> results) {
+      for (ReadResult<Long> result : results) {
+        ring.add(result.endNanos(), result.ok() ? (float) result.nanos() : FAILED);
+      }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.etcdprobe.core.watch.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.history.LatencySeries.Point;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.member.ReadError;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterHistoryTest {
+
+  private final ClusterHistory history = new ClusterHistory();
+
+  @Test
+  void hasPointsAfterTheFirstSeconds() {
+    history.add(Samples.cluster(Samples.leader().healthy(3)), WatchStatus.OK);
+
+    assertThat(history.testsWrites()).isTrue();
+    assertThat(history.requests().getFirst().points()).isNotEmpty().noneMatch(Point::failed);
+    assertThat(history.fsyncs().getFirst().points()).isNotEmpty().noneMatch(Point::failed);
+  }
+
+  @Test
+  void keepsAStallForTenMinutes() {
+    Samples member = Samples.leader().healthy(20);
+    history.add(Samples.cluster(member), WatchStatus.OK);
+    history.add(Samples.cluster(member.fsync(1.5).healthy(60)), WatchStatus.OK);
+
+    assertThat(stalls())
+        .singleElement()
+        .satisfies(stall -> {
+          assertThat(stall.nanos()).isBetween(1.4e9, 1.6e9);
+          assertThat(stall.age()).isBetween(Duration.ofSeconds(56), Duration.ofSeconds(62));
+        });
+
+    history.add(Samples.cluster(member.healthy(530)), WatchStatus.OK);
+    assertThat(stalls()).hasSize(1);
+    history.add(Samples.cluster(member.healthy(20)), WatchStatus.OK);
+    assertThat(stalls()).isEmpty();
+  }
+
+  private List<Point> stalls() {
+    return history.fsyncs().getFirst().points().stream()
+        .filter(point -> point.nanos() > 1e8)
+        .toList();
+  }
+
+  @Test
+  void recordsNoLatencyForARefusedConnection() {
+    history.add(
+        Samples.cluster(Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 6)),
+        WatchStatus.UNKNOWN);
+
+    assertThat(history.requests().getFirst().points().getLast().failed()).isTrue();
+    assertThat(history.fsyncs().getFirst().points().getLast().failed()).isTrue();
+  }
+
+  @Test
+  void forgetsAMemberThatLeft() {
+    history.add(
+        Samples.cluster(Samples.leader().healthy(3), Samples.follower("m2").healthy(3)),
+        WatchStatus.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(4)), WatchStatus.OK);
+
+    assertThat(history.requests()).extracting(LatencySeries::member).containsExactly("m1");
+  }
+
+  @Test
+  void keepsTheWorstStatusOfEachMinuteAndLeavesGaps() {
+    Samples member = Samples.leader().healthy(3);
+    history.add(Samples.cluster(member), WatchStatus.CRITICAL);
+    history.add(Samples.cluster(member), WatchStatus.UNKNOWN);
+    history.add(Samples.cluster(member.healthy(120)), WatchStatus.OK);
+
+    assertThat(history.statuses())
+        .hasSize(60)
+        .endsWith(
+            Optional.empty(),
+            Optional.of(WatchStatus.CRITICAL),
+            Optional.empty(),
+            Optional.of(WatchStatus.OK));
+  }
+}
