@@ -1,5 +1,5 @@
-# Alerts on etcd-probe's own metrics. They need recording.rules.yml. Thresholds in units of the cluster's own timing
-# come from the metrics themselves: H is the heartbeat interval, E the election timeout in heartbeats.
+# Alerts on etcd-probe's own metrics. They need recording.rules.yml. Thresholds that depend on the heartbeat interval
+# and the election timeout come from the metrics themselves.
 #
 # These rules do not switch off a milder alert when a worse one of the same instance fires. The Alertmanager's
 # inhibition does (alertmanager.yml).
@@ -10,8 +10,8 @@ groups:
   - name: etcd-probe-disk-alerts
     rules:
       - alert: EtcdProbeDiskStallLosesLeadership
-        # While the timing is only assumed, a stall of less than 5 s may be harmless: k3s and RKE2 run with E = 5 s. A
-        # cluster of one has no other member that could take the leadership.
+        # While the timing is only assumed, a stall of less than 5s may be harmless, because k3s and RKE2 have an
+        # election timeout of 5s. A cluster of one has no other member that could take the leadership.
         expr: >-
           instance:etcd_probe_disk_stalls:increase15m{beyond="leadership_at_risk", origin="disk"} > 0
           unless on (job, namespace, cluster, instance) (etcd_probe_disk_service_max_seconds{window="1h"} < 5
@@ -21,10 +21,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The disk of {{ $labels.instance }} stood still long enough to cost a leader its leadership.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            disk stalled long enough to trigger an election.
           description: >-
-            {{ $value | printf "%.0f" }} write(s) in the last 15 minutes took longer than the election timeout minus a
-            heartbeat interval. Other threads ran on time, so it was the disk. The longest of the last hour took
+            {{ $value | printf "%.0f" }} write(s) stalled in the last 15 minutes while other threads ran on time. The
+            longest of the last hour took
             {{ with printf "etcd_probe_disk_service_max_seconds{job='%s',namespace='%s',cluster='%s',instance='%s',window='1h'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | value | humanizeDuration }}{{ else }}an unknown time{{ end }}.
           runbook: docs/runbook.md#etcdprobediskstalllosesleadership
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskstalllosesleadership'
@@ -34,10 +36,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The disk of {{ $labels.instance }} stood still for more than two heartbeats.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            disk stalled long enough to delay heartbeats.
           description: >-
-            {{ $value | printf "%.0f" }} write(s) in the last 15 minutes took longer than two heartbeat intervals; a
-            leader's heartbeats would have been late. The longest of the last hour took
+            {{ $value | printf "%.0f" }} write(s) took longer than two heartbeat intervals in the last 15 minutes. The
+            longest of the last hour took
             {{ with printf "etcd_probe_disk_service_max_seconds{job='%s',namespace='%s',cluster='%s',instance='%s',window='1h'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | value | humanizeDuration }}{{ else }}an unknown time{{ end }}.
           runbook: docs/runbook.md#etcdprobediskstalldelaysheartbeats
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskstalldelaysheartbeats'
@@ -51,10 +55,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: A write to the disk of {{ $labels.instance }} hangs.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            a write to the disk is hanging.
           description: >-
-            It has taken {{ $value | humanizeDuration }} so far. If a leader sends no heartbeat for so long, the others
-            may elect a new one.
+            The write has taken {{ $value | humanizeDuration }} so far, which is long enough to trigger an election.
           runbook: docs/runbook.md#etcdprobediskhangs
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskhangs'
       - alert: EtcdProbeDiskSlow
@@ -65,10 +70,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The p99 of fdatasync on {{ $labels.instance }} is over etcd's 10 ms.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            disk is slow (fsync p99 over 10ms).
           description: >-
-            {{ $value | humanizePercentage }} of the fdatasyncs of the last 10 minutes took more than 10 ms; etcd asks
-            for less than 1 %.
+            {{ $value | humanizePercentage }} of the fsyncs in the last 10 minutes took more than 10ms. etcd needs this
+            to stay below 1%.
           runbook: docs/runbook.md#etcdprobediskslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskslow'
       - alert: EtcdProbeDiskVerySlow
@@ -79,9 +86,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The p99 of fdatasync on {{ $labels.instance }} is over 50 ms.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            disk is very slow (fsync p99 over 50ms).
           description: >-
-            {{ $value | humanizePercentage }} of the fdatasyncs of the last 10 minutes took more than 50 ms.
+            {{ $value | humanizePercentage }} of the fsyncs in the last 10 minutes took more than 50ms.
           runbook: docs/runbook.md#etcdprobediskveryslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskveryslow'
       - alert: EtcdProbeDiskRefusesWrites
@@ -90,10 +99,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The volume of {{ $labels.instance }} refused writes or syncs.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            disk writes are failing.
           description: >-
-            {{ $value | printf "%.0f" }} write(s) or sync(s) of the probe failed in the last 15 minutes. etcd exits
-            after a failed sync.
+            {{ $value | printf "%.0f" }} write(s) or fsync(s) of the disk probe failed in the last 15 minutes. etcd
+            exits when an fsync fails.
           runbook: docs/runbook.md#etcdprobediskrefuseswrites
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskrefuseswrites'
       - alert: EtcdProbeHostStands
@@ -102,10 +113,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The machine {{ $labels.instance }} stood still, not its disk.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            the whole machine was paused.
           description: >-
-            {{ $value | printf "%.0f" }} time(s) in the last 15 minutes no thread ran for more than two heartbeat
-            intervals: no processor time, or a virtual machine that was paused or migrated.
+            No thread ran for more than two heartbeat intervals, {{ $value | printf "%.0f" }} time(s) in the last 15
+            minutes. The machine was short of CPU, or the virtual machine was paused or migrated.
           runbook: docs/runbook.md#etcdprobehoststands
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobehoststands'
 
@@ -117,8 +130,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The volume with etcd's data on {{ $labels.instance }} takes no writes.
-          description: It is mounted read-only (value {{ $value }}), usually after an error of the device.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            etcd's volume is read-only.
+          description: >-
+            The kernel usually remounts a volume read-only after a disk error (etcd_probe_volume_read_only is
+            {{ $value }}).
           runbook: docs/runbook.md#etcdprobevolumereadonly
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumereadonly'
       - alert: EtcdProbeVolumeFull
@@ -130,10 +147,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The volume with etcd's data on {{ $labels.instance }} is about to be full.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            etcd's volume is almost full.
           description: >-
-            Only {{ $value | humanizePercentage }} of it is free. Once a WAL segment of 64 MB does not fit any more,
-            ext4 fills up at once, and etcd exits.
+            Only {{ $value | humanizePercentage }} is free. etcd exits when it cannot write.
           runbook: docs/runbook.md#etcdprobevolumefull
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefull'
       - alert: EtcdProbeVolumeFilling
@@ -146,10 +164,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The volume with etcd's data on {{ $labels.instance }} will be full within a day.
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            etcd's volume will be full within a day.
           description: >-
-            {{ $value | humanizePercentage }} of it is free, and it has shrunk through the last hours at a rate that
-            uses it up within 24 hours.
+            {{ $value | humanizePercentage }} is free. At the rate of the last six hours, that lasts less than 24 hours.
           runbook: docs/runbook.md#etcdprobevolumefilling
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefilling'
       - alert: EtcdProbeVolumeFewInodes
@@ -158,8 +177,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The volume with etcd's data on {{ $labels.instance }} runs out of inodes.
-          description: "{{ $value }} inodes are free; without one etcd cannot create a WAL segment."
+          summary: >-
+            {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+            etcd's volume is running out of inodes.
+          description: >-
+            {{ $value }} inodes are free. Without an inode, etcd cannot create a WAL segment.
           runbook: docs/runbook.md#etcdprobevolumefewinodes
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefewinodes'
 
@@ -173,10 +195,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} endangers the control plane: {{ $labels.cause }}."
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}.
           description: >-
-            etcd-probe rates {{ $labels.cause }} of {{ $labels.member }} as critical (severity {{ $value }} of 3). The
-            text, the figures and the advice are on the status page of each etcd-probe that watches it.
+            The finding is critical (severity {{ $value }} of 3). etcd-probe's status page has the details and the next
+            step.
           runbook: docs/runbook.md#etcdprobefindingcritical
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobefindingcritical'
       - alert: EtcdProbeNoSpareMember
@@ -185,10 +208,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} is missing, and no other member may fail."
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}, and the cluster
+            cannot lose another member.
           description: >-
-            For five minutes etcd-probe has rated {{ $labels.cause }} of {{ $labels.member }} as critical (severity
-            {{ $value }} of 3): without one more member the cluster takes no writes.
+            The finding has been critical for five minutes (severity {{ $value }} of 3). If one more member fails,
+            writes stop.
           runbook: docs/runbook.md#etcdprobenosparemember
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenosparemember'
       - alert: EtcdProbeFindingWarning
@@ -197,10 +222,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} has a problem: {{ $labels.cause }}."
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}.
           description: >-
-            etcd-probe has warned of {{ $labels.cause }} of {{ $labels.member }} for five minutes (severity {{ $value }}
-            of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it.
+            The warning has lasted for five minutes (severity {{ $value }} of 3). etcd-probe's status page has the
+            details and the next step.
           runbook: docs/runbook.md#etcdprobefindingwarning
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobefindingwarning'
       - alert: EtcdProbeCertificateExpiring
@@ -214,8 +240,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The {{ $labels.use }} certificate of {{ or $labels.instance $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} must be renewed."
-          description: It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
+          summary: >-
+            {{ or $labels.instance $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: the
+            {{ $labels.use }} certificate must be renewed.
+          description: >-
+            It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
           runbook: docs/runbook.md#etcdprobecertificateexpiring
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecertificateexpiring'
       - alert: EtcdProbeLeaderFlaps
@@ -228,9 +257,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The leader of the cluster {{ or $labels.cluster (print "watched by " $labels.job) }} changes again and again.
+            {{ or $labels.cluster $labels.job }}: the leader keeps changing.
           description: >-
-            {{ $value | printf "%.0f" }} changes in 15 minutes; a rolling restart makes one for each member at most.
+            The leader changed {{ $value | printf "%.0f" }} times in 15 minutes, which is more than a rolling restart
+            explains.
           runbook: docs/runbook.md#etcdprobeleaderflaps
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleaderflaps'
       - alert: EtcdProbeWritesStalled
@@ -240,10 +270,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} stopped committing writes.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: writes are not committing.
           description: >-
-            No write committed for {{ $value | humanizeDuration }} within the last minute. If the cluster serves
-            Kubernetes, its controllers lose their leases after 10s.
+            No write committed for {{ $value | humanizeDuration }} within the last minute. Kubernetes controllers lose
+            their leases after 10s.
           runbook: docs/runbook.md#etcdprobewritesstalled
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobewritesstalled'
       - alert: EtcdProbeNoLeader
@@ -253,8 +284,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} has no leader.
-          description: No member has led for a minute, according to most sidecars (value {{ $value }}).
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: no leader.
+          description: >-
+            Most sidecars have seen no leader for a minute (etcd_probe_member_is_leader is {{ $value }}), so writes
+            fail.
           runbook: docs/runbook.md#etcdprobenoleader
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenoleader'
       - alert: EtcdProbeMemberUnreachable
@@ -263,8 +297,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Most sidecars get no answer from {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}.
-          description: The median of the sidecars is {{ $value }}, where 1 means that the member answers and 0 that it does not.
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: not responding.
+          description: >-
+            Most sidecars have had no response for five minutes (etcd_probe_member_reachable is {{ $value }}).
           runbook: docs/runbook.md#etcdprobememberunreachable
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobememberunreachable'
       - alert: EtcdProbeQuorumLost
@@ -278,8 +314,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} has lost its quorum.
-          description: Only {{ $value }} member(s) can be reached, fewer than the quorum.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: quorum is lost.
+          description: >-
+            Only {{ $value }} member(s) respond, which is fewer than a quorum needs.
           runbook: docs/runbook.md#etcdprobequorumlost
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobequorumlost'
       - alert: EtcdProbeDatabaseNearQuota
@@ -288,8 +326,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The database of {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} nears its quota.
-          description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: database is over 80% of its quota.
+          description: >-
+            The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
           runbook: docs/runbook.md#etcdprobedatabasenearquota
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedatabasenearquota'
       - alert: EtcdProbeDatabaseAtQuota
@@ -298,8 +338,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The database of {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} has almost reached its quota.
-          description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+          summary: >-
+            {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: database is over 95% of its quota.
+          description: >-
+            The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
           runbook: docs/runbook.md#etcdprobedatabaseatquota
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedatabaseatquota'
 
@@ -314,8 +356,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} cannot be scraped.
-          description: It has given no metrics for five minutes (up is {{ $value }}). The disk of that member is not watched.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe cannot be scraped.
+          description: >-
+            Scrapes have failed for five minutes (up is {{ $value }}), so this member's disk is not monitored.
           runbook: docs/runbook.md#etcdprobedown
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedown'
       - alert: EtcdProbeTargetFails
@@ -324,10 +368,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The cluster {{ or $labels.cluster (print "at " $labels.instance) }} is not watched.
+          summary: >-
+            {{ or $labels.cluster $labels.instance }}: the cluster is not monitored.
           description: >-
-            /probe gave no metrics of {{ $labels.instance }} for five minutes (up is {{ $value }}): the etcd-probe is
-            down, or it refuses the target.
+            /probe has returned no metrics for {{ $labels.instance }} for five minutes (up is {{ $value }}). etcd-probe
+            is down, or it rejects the target.
           runbook: docs/runbook.md#etcdprobetargetfails
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobetargetfails'
       - alert: EtcdProbeAbsent
@@ -336,8 +381,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: No sidecar is scraped at all.
-          description: There is no etcd_probe_build_info (absent is {{ $value }}), so no other alert here can fire.
+          summary: >-
+            Prometheus scrapes no etcd-probe.
+          description: >-
+            No other EtcdProbe alert can fire (absent(etcd_probe_build_info) is {{ $value }}).
           runbook: docs/runbook.md#etcdprobeabsent
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeabsent'
       - alert: EtcdProbeVanished
@@ -349,8 +396,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} is no longer a target.
-          description: It was scraped in the last six hours ({{ $value }}), but Prometheus no longer has it in its list of targets.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe is no longer a scrape target.
+          description: >-
+            It was scraped in the last six hours (etcd_probe_build_info was {{ $value }}), but service discovery no
+            longer lists it.
           runbook: docs/runbook.md#etcdprobevanished
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevanished'
       - alert: EtcdProbeCannotProbe
@@ -359,8 +409,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} cannot write to its probe directory.
-          description: Its state has been "failed" for five minutes (value {{ $value }}). Its status page has the reason.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe cannot write to its probe directory.
+          description: >-
+            The disk probe has failed for five minutes (the state "failed" is {{ $value }}). The status page has the
+            reason.
           runbook: docs/runbook.md#etcdprobecannotprobe
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecannotprobe'
       - alert: EtcdProbeBacksOff
@@ -369,10 +422,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} probes the disk less often.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe is probing a troubled disk less often.
           description: >-
-            It has done so for fifteen minutes, because the disk has a problem (value {{ $value }}). Its quantiles come
-            from fewer samples.
+            The disk probe has backed off for 15 minutes (the state "backing-off" is {{ $value }}), so its quantiles
+            have fewer samples.
           runbook: docs/runbook.md#etcdprobebacksoff
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobebacksoff'
       - alert: EtcdProbeNoSamples
@@ -383,9 +437,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} has no recent sample of the disk.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe has no recent disk sample.
           description: >-
-            The last one began {{ $value | humanizeDuration }} ago, and the probe is not switched off.
+            The last sample started {{ $value | humanizeDuration }} ago, although the disk probe is on.
           runbook: docs/runbook.md#etcdprobenosamples
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenosamples'
       - alert: EtcdProbeHistogramsMissing
@@ -396,10 +451,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus stores no histograms of the sidecar on {{ $labels.instance }}.
+          summary: >-
+            {{ $labels.instance }}: Prometheus does not store etcd-probe's histograms.
           description: >-
-            It has made {{ $value }} samples of the disk's latency, but Prometheus stores none of them: no alert on a
-            slow disk can fire.
+            The disk probe has taken {{ $value }} samples, but none are stored, so the alerts on a slow disk cannot
+            fire.
           runbook: docs/runbook.md#etcdprobehistogramsmissing
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobehistogramsmissing'
       - alert: EtcdProbeDoesNotJudge
@@ -408,10 +464,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} has stopped judging its cluster.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe has stopped checking its cluster.
           description: >-
-            Its latest report is {{ $value | humanizeDuration }} old, and so are the findings and the state of the
-            members.
+            Its last report is {{ $value | humanizeDuration }} old, so its findings are out of date.
           runbook: docs/runbook.md#etcdprobedoesnotjudge
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedoesnotjudge'
       - alert: EtcdProbeBlind
@@ -421,10 +477,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            The etcd-probe on {{ $labels.instance }} sees no member of {{ or $labels.cluster "its cluster" }}, or none over gRPC.
+            {{ $labels.instance }}: etcd-probe cannot check {{ or $labels.cluster "its cluster" }}.
           description: >-
-            Its status has been unknown for five minutes (value {{ $value }}); certificates, endpoints or the network
-            are the usual reasons.
+            The status has been UNKNOWN for five minutes (etcd_probe_status is {{ $value }}). Check its endpoints, its
+            certificates and the network.
           runbook: docs/runbook.md#etcdprobeblind
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeblind'
       - alert: EtcdProbePauses
@@ -434,10 +490,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The sidecar on {{ $labels.instance }} is paused again and again.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe is repeatedly paused.
           description: >-
-            For 15 minutes an idle thread has woken up to {{ $value | humanizeDuration }} late. Latencies of that length
-            may come from these pauses, not from the disk.
+            For 15 minutes, an idle thread has woken up to {{ $value | humanizeDuration }} late. Latencies of that
+            length may come from these pauses and not from the disk.
           runbook: docs/runbook.md#etcdprobepauses
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobepauses'
       - alert: EtcdProbeDropsEvents
@@ -446,8 +503,10 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: The sidecar on {{ $labels.instance }} loses events.
-          description: "{{ $value | printf \"%.0f\" }} event(s) could not be written to their sink in 15 minutes."
+          summary: >-
+            {{ $labels.instance }}: etcd-probe is dropping events.
+          description: >-
+            {{ $value | printf "%.0f" }} event(s) could not be written in the last 15 minutes.
           runbook: docs/runbook.md#etcdprobedropsevents
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedropsevents'
       - alert: EtcdProbeExpensive
@@ -459,7 +518,9 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: The sidecar on {{ $labels.instance }} takes more processor time than it should.
-          description: It has used {{ $value | humanizePercentage }} of a processor for half an hour.
+          summary: >-
+            {{ $labels.instance }}: etcd-probe uses too much CPU.
+          description: >-
+            It has used {{ $value | humanizePercentage }} of a CPU for half an hour.
           runbook: docs/runbook.md#etcdprobeexpensive
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeexpensive'

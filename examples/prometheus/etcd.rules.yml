@@ -1,5 +1,5 @@
 # Alerts on etcd's own metrics, for clusters with or without etcd-probe. They are counterparts of the alerts that come
-# with etcd, where those have gaps; docs/runbook.md says which gap each one closes. They use no metric of etcd-probe.
+# with etcd, where those have gaps. README.md lists the differences. They use no metric of etcd-probe.
 # Bucket boundaries are etcd's (1 ms times powers of two), so each share is exact. If a boundary stands for a time in
 # heartbeats, it assumes etcd's defaults (heartbeat 100 ms, election timeout 1 s). For a cluster that has a series
 # cluster:etcd_election_timeout_seconds above 1, it is one for 500 ms and 5 s: README.md, "Timing".
@@ -30,9 +30,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: An fdatasync of {{ $labels.instance }} took about as long as the election timeout, or longer.
+          summary: >-
+            {{ $labels.instance }}: disk stalled long enough to trigger an election.
           description: >-
-            {{ $value | printf "%.0f" }} fdatasync(s) of the WAL in the last 15 minutes took more than 1.024 s.
+            {{ $value | printf "%.0f" }} WAL fsync(s) took more than 1.024s in the last 15 minutes.
           runbook: docs/runbook.md#etcdwalsyncstalllosesleadership
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncstalllosesleadership'
       - alert: EtcdWalSyncStallDelaysHeartbeats
@@ -50,9 +51,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: An fdatasync of {{ $labels.instance }} took longer than two heartbeats.
+          summary: >-
+            {{ $labels.instance }}: disk stalled long enough to delay heartbeats.
           description: >-
-            {{ $value | printf "%.0f" }} fdatasync(s) of the WAL in the last 15 minutes took more than 256 ms.
+            {{ $value | printf "%.0f" }} WAL fsync(s) took more than 256ms in the last 15 minutes.
           runbook: docs/runbook.md#etcdwalsyncstalldelaysheartbeats
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncstalldelaysheartbeats'
       - alert: EtcdWalSyncSlow
@@ -65,8 +67,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The p99 of {{ $labels.instance }}'s WAL fdatasync is over 16 ms.
-          description: "{{ $value | humanizePercentage }} of them took more than 16 ms; etcd asks for a p99 of 10 ms."
+          summary: >-
+            {{ $labels.instance }}: disk is slow (WAL fsync p99 over 16ms).
+          description: >-
+            {{ $value | humanizePercentage }} of the fsyncs took more than 16ms. etcd needs a p99 below 10ms.
           runbook: docs/runbook.md#etcdwalsyncslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncslow'
       - alert: EtcdWalSyncVerySlow
@@ -79,8 +83,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The p99 of {{ $labels.instance }}'s WAL fdatasync is over 64 ms.
-          description: "{{ $value | humanizePercentage }} of them took more than 64 ms; etcd asks for a p99 of 10 ms."
+          summary: >-
+            {{ $labels.instance }}: disk is very slow (WAL fsync p99 over 64ms).
+          description: >-
+            {{ $value | humanizePercentage }} of the fsyncs took more than 64ms. etcd needs a p99 below 10ms.
           runbook: docs/runbook.md#etcdwalsyncveryslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncveryslow'
       - alert: EtcdCommitSlow
@@ -93,8 +99,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The p99 of {{ $labels.instance }}'s database commits is over 32 ms.
-          description: "{{ $value | humanizePercentage }} of them took more than 32 ms; etcd asks for a p99 of 25 ms."
+          summary: >-
+            {{ $labels.instance }}: database commits are slow (p99 over 32ms).
+          description: >-
+            {{ $value | humanizePercentage }} of the commits took more than 32ms. etcd needs a p99 below 25ms.
           runbook: docs/runbook.md#etcdcommitslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitslow'
       - alert: EtcdCommitVerySlow
@@ -107,8 +115,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The p99 of {{ $labels.instance }}'s database commits is over 128 ms.
-          description: "{{ $value | humanizePercentage }} of them took more than 128 ms; etcd asks for a p99 of 25 ms."
+          summary: >-
+            {{ $labels.instance }}: database commits are very slow (p99 over 128ms).
+          description: >-
+            {{ $value | humanizePercentage }} of the commits took more than 128ms. etcd needs a p99 below 25ms.
           runbook: docs/runbook.md#etcdcommitveryslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitveryslow'
       - alert: EtcdOneMemberSlow
@@ -137,9 +147,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The disk of {{ $labels.instance }} is far slower than those of its peers.
+          summary: >-
+            {{ $labels.instance }}: disk is much slower than the other members' disks.
           description: >-
-            Its WAL fdatasyncs take {{ $value | humanizeDuration }} on average, more than four times the median of the
+            Its WAL fsyncs take {{ $value | humanizeDuration }} on average, more than four times the median of the
             members.
           runbook: docs/runbook.md#etcdonememberslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdonememberslow'
@@ -156,10 +167,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} sent heartbeats late, and its fdatasyncs were not the reason."
+          summary: >-
+            {{ $labels.instance }}: heartbeats are late, but not because of slow fsyncs.
           description: >-
-            {{ $value | printf "%.0f" }} late heartbeat(s) in 10 minutes while no fdatasync took more than 64 ms: too
-            little processor time, a slow write(2), or a log that blocks.
+            {{ $value | printf "%.0f" }} heartbeat(s) were late in 10 minutes while no fsync took more than 64ms. Look
+            for too little CPU, a slow write(2) or a blocked log.
           runbook: docs/runbook.md#etcdheartbeatslatenotbydisk
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdheartbeatslatenotbydisk'
       - alert: EtcdHistogramsMissing
@@ -170,10 +182,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus stores no histograms of {{ $labels.instance }}.
+          summary: >-
+            {{ $labels.instance }}: Prometheus does not store etcd's histograms.
           description: >-
-            The member is scraped (etcd_server_has_leader is {{ $value }}), but without the latency of its disk: no
-            alert on a slow disk can fire.
+            The member is scraped (etcd_server_has_leader is {{ $value }}), but its disk latency is not stored, so the
+            alerts on a slow disk cannot fire.
           runbook: docs/runbook.md#etcdhistogramsmissing
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdhistogramsmissing'
       - alert: EtcdFdsRunOut
@@ -183,8 +196,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} runs out of file descriptors."
-          description: "{{ $value | humanizePercentage }} of them are in use."
+          summary: >-
+            {{ $labels.instance }}: running out of file descriptors.
+          description: >-
+            {{ $value | humanizePercentage }} of the file descriptors are in use.
           runbook: docs/runbook.md#etcdfdsrunout
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdfdsrunout'
 
@@ -196,10 +211,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No member of {{ or $labels.cluster $labels.job }} has a leader.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: no leader.
           description: >-
-            For a minute, etcd_server_has_leader has been {{ $value }} on each member that answers. Without a leader a
-            cluster takes no writes.
+            No member that responds has had a leader for a minute (etcd_server_has_leader is {{ $value }}), so writes
+            fail.
           runbook: docs/runbook.md#etcdnoleader
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdnoleader'
       - alert: EtcdMemberHasNoLeader
@@ -210,8 +226,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The member {{ $labels.instance }} has no leader while others have one.
-          description: Its etcd_server_has_leader has been {{ $value }} for two minutes. It confirms no writes.
+          summary: >-
+            {{ $labels.instance }}: has no leader, while other members have one.
+          description: >-
+            The member has had no leader for two minutes (etcd_server_has_leader is {{ $value }}), so writes through it
+            fail.
           runbook: docs/runbook.md#etcdmemberhasnoleader
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberhasnoleader'
       - alert: EtcdInsufficientMembers
@@ -225,10 +244,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Too few members of {{ or $labels.cluster $labels.job }} answer Prometheus to be a quorum.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: too few members respond for a quorum.
           description: >-
-            {{ $value }} member(s) have not answered for three minutes. They are down, or Prometheus does not reach
-            them.
+            {{ $value }} member(s) have not responded for three minutes. They are down, or Prometheus cannot reach them.
           runbook: docs/runbook.md#etcdinsufficientmembers
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdinsufficientmembers'
       - alert: EtcdMemberDown
@@ -237,8 +256,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The member {{ $labels.instance }} does not answer.
-          description: Prometheus has had no metrics of it for five minutes (up is {{ $value }}).
+          summary: >-
+            {{ $labels.instance }}: not responding.
+          description: >-
+            Scrapes have failed for five minutes (up is {{ $value }}).
           runbook: docs/runbook.md#etcdmemberdown
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberdown'
       - alert: EtcdCommitsStand
@@ -249,8 +270,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The cluster {{ or $labels.cluster $labels.job }} commits nothing although proposals are pending.
-          description: "{{ $value }} proposal(s) are pending and the commit index has not moved for two minutes."
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: writes are not committing.
+          description: >-
+            {{ $value }} proposal(s) are pending, and the commit index has not moved for two minutes.
           runbook: docs/runbook.md#etcdcommitsstand
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitsstand'
       - alert: EtcdLeaderChangesOften
@@ -267,10 +290,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The leader of {{ or $labels.cluster $labels.job }} changes again and again.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: the leader keeps changing.
           description: >-
-            Most members saw {{ $value | printf "%.0f" }} changes or more in 15 minutes; a rolling restart makes one for
-            each member at most.
+            Most members saw at least {{ $value | printf "%.0f" }} leader changes in 15 minutes, which is more than a
+            rolling restart explains.
           runbook: docs/runbook.md#etcdleaderchangesoften
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdleaderchangesoften'
       - alert: EtcdMemberLosesSightOfLeader
@@ -283,10 +307,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} loses its leader while the others keep it."
+          summary: >-
+            {{ $labels.instance }}: keeps losing its leader, while other members do not.
           description: >-
-            In 15 minutes it saw {{ $value | printf "%.0f" }} leader changes more than most members. Heartbeats reach it
-            too late, and the others reject the elections that it starts.
+            In 15 minutes it saw {{ $value | printf "%.0f" }} more leader changes than most members. It misses
+            heartbeats and starts elections, which the others reject.
           runbook: docs/runbook.md#etcdmemberlosessightofleader
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberlosessightofleader'
       - alert: EtcdProposalsFail
@@ -298,8 +323,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Writes to {{ or $labels.cluster $labels.job }} fail.
-          description: "{{ $value | printf \"%.0f\" }} proposals failed in 15 minutes."
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: writes are failing.
+          description: >-
+            {{ $value | printf "%.0f" }} proposals failed in 15 minutes.
           runbook: docs/runbook.md#etcdproposalsfail
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdproposalsfail'
       - alert: EtcdPeerRoundTripSlow
@@ -322,8 +349,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The network from {{ $labels.instance }} to its peer {{ $labels.To }} is slow.
-          description: Their round trips take {{ $value | humanizeDuration }} on average, half a heartbeat or more.
+          summary: >-
+            {{ $labels.instance }}: network to peer {{ $labels.To }} is slow.
+          description: >-
+            Round trips take {{ $value | humanizeDuration }} on average, which is at least half a heartbeat interval.
           runbook: docs/runbook.md#etcdpeerroundtripslow
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdpeerroundtripslow'
       - alert: EtcdMemberNotScraped
@@ -336,9 +365,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus does not know all members of {{ or $labels.cluster $labels.job }}.
+          summary: >-
+            {{ or $labels.cluster $labels.job }}: some members are not scraped.
           description: >-
-            The cluster has {{ $value }} members, and fewer are targets. No alert covers a member that is missing there.
+            The cluster has {{ $value }} members, but Prometheus has fewer targets. No alert covers the others.
           runbook: docs/runbook.md#etcdmembernotscraped
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmembernotscraped'
       - alert: EtcdDatabaseNearQuota
@@ -347,8 +377,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The database of {{ $labels.instance }} nears its quota.
-          description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+          summary: >-
+            {{ $labels.instance }}: database is over 80% of its quota.
+          description: >-
+            The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
           runbook: docs/runbook.md#etcddatabasenearquota
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddatabasenearquota'
       - alert: EtcdDatabaseAtQuota
@@ -357,7 +389,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The database of {{ $labels.instance }} has almost reached its quota.
-          description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+          summary: >-
+            {{ $labels.instance }}: database is over 95% of its quota.
+          description: >-
+            The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
           runbook: docs/runbook.md#etcddatabaseatquota
           runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddatabaseatquota'

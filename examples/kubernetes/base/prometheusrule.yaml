@@ -86,8 +86,8 @@ spec:
     - name: etcd-probe-disk-alerts
       rules:
         - alert: EtcdProbeDiskStallLosesLeadership
-          # While the timing is only assumed, a stall of less than 5 s may be harmless: k3s and RKE2 run with E = 5 s. A
-          # cluster of one has no other member that could take the leadership.
+          # While the timing is only assumed, a stall of less than 5s may be harmless, because k3s and RKE2 have an
+          # election timeout of 5s. A cluster of one has no other member that could take the leadership.
           expr: >-
             instance:etcd_probe_disk_stalls:increase15m{beyond="leadership_at_risk", origin="disk"} > 0
             unless on (job, namespace, cluster, instance) (etcd_probe_disk_service_max_seconds{window="1h"} < 5
@@ -97,10 +97,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The disk of {{ $labels.instance }} stood still long enough to cost a leader its leadership.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              disk stalled long enough to trigger an election.
             description: >-
-              {{ $value | printf "%.0f" }} write(s) in the last 15 minutes took longer than the election timeout minus a
-              heartbeat interval. Other threads ran on time, so it was the disk. The longest of the last hour took
+              {{ $value | printf "%.0f" }} write(s) stalled in the last 15 minutes while other threads ran on time. The
+              longest of the last hour took
               {{ with printf "etcd_probe_disk_service_max_seconds{job='%s',namespace='%s',cluster='%s',instance='%s',window='1h'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | value | humanizeDuration }}{{ else }}an unknown time{{ end }}.
             runbook: docs/runbook.md#etcdprobediskstalllosesleadership
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskstalllosesleadership'
@@ -110,10 +112,12 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The disk of {{ $labels.instance }} stood still for more than two heartbeats.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              disk stalled long enough to delay heartbeats.
             description: >-
-              {{ $value | printf "%.0f" }} write(s) in the last 15 minutes took longer than two heartbeat intervals; a
-              leader's heartbeats would have been late. The longest of the last hour took
+              {{ $value | printf "%.0f" }} write(s) took longer than two heartbeat intervals in the last 15 minutes. The
+              longest of the last hour took
               {{ with printf "etcd_probe_disk_service_max_seconds{job='%s',namespace='%s',cluster='%s',instance='%s',window='1h'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | value | humanizeDuration }}{{ else }}an unknown time{{ end }}.
             runbook: docs/runbook.md#etcdprobediskstalldelaysheartbeats
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskstalldelaysheartbeats'
@@ -127,10 +131,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: A write to the disk of {{ $labels.instance }} hangs.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              a write to the disk is hanging.
             description: >-
-              It has taken {{ $value | humanizeDuration }} so far. If a leader sends no heartbeat for so long, the others
-              may elect a new one.
+              The write has taken {{ $value | humanizeDuration }} so far, which is long enough to trigger an election.
             runbook: docs/runbook.md#etcdprobediskhangs
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskhangs'
         - alert: EtcdProbeDiskSlow
@@ -141,10 +146,12 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The p99 of fdatasync on {{ $labels.instance }} is over etcd's 10 ms.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              disk is slow (fsync p99 over 10ms).
             description: >-
-              {{ $value | humanizePercentage }} of the fdatasyncs of the last 10 minutes took more than 10 ms; etcd asks
-              for less than 1 %.
+              {{ $value | humanizePercentage }} of the fsyncs in the last 10 minutes took more than 10ms. etcd needs this
+              to stay below 1%.
             runbook: docs/runbook.md#etcdprobediskslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskslow'
         - alert: EtcdProbeDiskVerySlow
@@ -155,9 +162,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The p99 of fdatasync on {{ $labels.instance }} is over 50 ms.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              disk is very slow (fsync p99 over 50ms).
             description: >-
-              {{ $value | humanizePercentage }} of the fdatasyncs of the last 10 minutes took more than 50 ms.
+              {{ $value | humanizePercentage }} of the fsyncs in the last 10 minutes took more than 50ms.
             runbook: docs/runbook.md#etcdprobediskveryslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskveryslow'
         - alert: EtcdProbeDiskRefusesWrites
@@ -166,10 +175,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The volume of {{ $labels.instance }} refused writes or syncs.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              disk writes are failing.
             description: >-
-              {{ $value | printf "%.0f" }} write(s) or sync(s) of the probe failed in the last 15 minutes. etcd exits
-              after a failed sync.
+              {{ $value | printf "%.0f" }} write(s) or fsync(s) of the disk probe failed in the last 15 minutes. etcd
+              exits when an fsync fails.
             runbook: docs/runbook.md#etcdprobediskrefuseswrites
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobediskrefuseswrites'
         - alert: EtcdProbeHostStands
@@ -178,10 +189,12 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The machine {{ $labels.instance }} stood still, not its disk.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              the whole machine was paused.
             description: >-
-              {{ $value | printf "%.0f" }} time(s) in the last 15 minutes no thread ran for more than two heartbeat
-              intervals: no processor time, or a virtual machine that was paused or migrated.
+              No thread ran for more than two heartbeat intervals, {{ $value | printf "%.0f" }} time(s) in the last 15
+              minutes. The machine was short of CPU, or the virtual machine was paused or migrated.
             runbook: docs/runbook.md#etcdprobehoststands
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobehoststands'
 
@@ -193,8 +206,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The volume with etcd's data on {{ $labels.instance }} takes no writes.
-            description: It is mounted read-only (value {{ $value }}), usually after an error of the device.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              etcd's volume is read-only.
+            description: >-
+              The kernel usually remounts a volume read-only after a disk error (etcd_probe_volume_read_only is
+              {{ $value }}).
             runbook: docs/runbook.md#etcdprobevolumereadonly
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumereadonly'
         - alert: EtcdProbeVolumeFull
@@ -206,10 +223,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The volume with etcd's data on {{ $labels.instance }} is about to be full.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              etcd's volume is almost full.
             description: >-
-              Only {{ $value | humanizePercentage }} of it is free. Once a WAL segment of 64 MB does not fit any more,
-              ext4 fills up at once, and etcd exits.
+              Only {{ $value | humanizePercentage }} is free. etcd exits when it cannot write.
             runbook: docs/runbook.md#etcdprobevolumefull
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefull'
         - alert: EtcdProbeVolumeFilling
@@ -222,10 +240,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The volume with etcd's data on {{ $labels.instance }} will be full within a day.
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              etcd's volume will be full within a day.
             description: >-
-              {{ $value | humanizePercentage }} of it is free, and it has shrunk through the last hours at a rate that
-              uses it up within 24 hours.
+              {{ $value | humanizePercentage }} is free. At the rate of the last six hours, that lasts less than 24 hours.
             runbook: docs/runbook.md#etcdprobevolumefilling
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefilling'
         - alert: EtcdProbeVolumeFewInodes
@@ -234,8 +253,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The volume with etcd's data on {{ $labels.instance }} runs out of inodes.
-            description: "{{ $value }} inodes are free; without one etcd cannot create a WAL segment."
+            summary: >-
+              {{ with printf "etcd_probe_local_member_info{job='%s',namespace='%s',cluster='%s',instance='%s'}" $labels.job $labels.namespace $labels.cluster $labels.instance | query }}{{ . | first | label "member" }} on {{ end }}{{ $labels.instance }}:
+              etcd's volume is running out of inodes.
+            description: >-
+              {{ $value }} inodes are free. Without an inode, etcd cannot create a WAL segment.
             runbook: docs/runbook.md#etcdprobevolumefewinodes
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevolumefewinodes'
 
@@ -249,10 +271,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} endangers the control plane: {{ $labels.cause }}."
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}.
             description: >-
-              etcd-probe rates {{ $labels.cause }} of {{ $labels.member }} as critical (severity {{ $value }} of 3). The
-              text, the figures and the advice are on the status page of each etcd-probe that watches it.
+              The finding is critical (severity {{ $value }} of 3). etcd-probe's status page has the details and the next
+              step.
             runbook: docs/runbook.md#etcdprobefindingcritical
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobefindingcritical'
         - alert: EtcdProbeNoSpareMember
@@ -261,10 +284,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} is missing, and no other member may fail."
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}, and the cluster
+              cannot lose another member.
             description: >-
-              For five minutes etcd-probe has rated {{ $labels.cause }} of {{ $labels.member }} as critical (severity
-              {{ $value }} of 3): without one more member the cluster takes no writes.
+              The finding has been critical for five minutes (severity {{ $value }} of 3). If one more member fails,
+              writes stop.
             runbook: docs/runbook.md#etcdprobenosparemember
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenosparemember'
         - alert: EtcdProbeFindingWarning
@@ -273,10 +298,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} has a problem: {{ $labels.cause }}."
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: {{ $labels.cause }}.
             description: >-
-              etcd-probe has warned of {{ $labels.cause }} of {{ $labels.member }} for five minutes (severity {{ $value }}
-              of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it.
+              The warning has lasted for five minutes (severity {{ $value }} of 3). etcd-probe's status page has the
+              details and the next step.
             runbook: docs/runbook.md#etcdprobefindingwarning
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobefindingwarning'
         - alert: EtcdProbeCertificateExpiring
@@ -290,8 +316,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The {{ $labels.use }} certificate of {{ or $labels.instance $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} must be renewed."
-            description: It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
+            summary: >-
+              {{ or $labels.instance $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: the
+              {{ $labels.use }} certificate must be renewed.
+            description: >-
+              It is valid until {{ $value | humanizeTimestamp }}. New connections fail after that.
             runbook: docs/runbook.md#etcdprobecertificateexpiring
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecertificateexpiring'
         - alert: EtcdProbeLeaderFlaps
@@ -304,9 +333,10 @@ spec:
             severity: warning
           annotations:
             summary: >-
-              The leader of the cluster {{ or $labels.cluster (print "watched by " $labels.job) }} changes again and again.
+              {{ or $labels.cluster $labels.job }}: the leader keeps changing.
             description: >-
-              {{ $value | printf "%.0f" }} changes in 15 minutes; a rolling restart makes one for each member at most.
+              The leader changed {{ $value | printf "%.0f" }} times in 15 minutes, which is more than a rolling restart
+              explains.
             runbook: docs/runbook.md#etcdprobeleaderflaps
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleaderflaps'
         - alert: EtcdProbeWritesStalled
@@ -316,10 +346,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} stopped committing writes.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: writes are not committing.
             description: >-
-              No write committed for {{ $value | humanizeDuration }} within the last minute. If the cluster serves
-              Kubernetes, its controllers lose their leases after 10s.
+              No write committed for {{ $value | humanizeDuration }} within the last minute. Kubernetes controllers lose
+              their leases after 10s.
             runbook: docs/runbook.md#etcdprobewritesstalled
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobewritesstalled'
         - alert: EtcdProbeNoLeader
@@ -329,8 +360,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} has no leader.
-            description: No member has led for a minute, according to most sidecars (value {{ $value }}).
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: no leader.
+            description: >-
+              Most sidecars have seen no leader for a minute (etcd_probe_member_is_leader is {{ $value }}), so writes
+              fail.
             runbook: docs/runbook.md#etcdprobenoleader
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenoleader'
         - alert: EtcdProbeMemberUnreachable
@@ -339,8 +373,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Most sidecars get no answer from {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}.
-            description: The median of the sidecars is {{ $value }}, where 1 means that the member answers and 0 that it does not.
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: not responding.
+            description: >-
+              Most sidecars have had no response for five minutes (etcd_probe_member_reachable is {{ $value }}).
             runbook: docs/runbook.md#etcdprobememberunreachable
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobememberunreachable'
         - alert: EtcdProbeQuorumLost
@@ -354,8 +390,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The cluster {{ or $labels.cluster (print "watched by " $labels.job) }} has lost its quorum.
-            description: Only {{ $value }} member(s) can be reached, fewer than the quorum.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: quorum is lost.
+            description: >-
+              Only {{ $value }} member(s) respond, which is fewer than a quorum needs.
             runbook: docs/runbook.md#etcdprobequorumlost
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobequorumlost'
         - alert: EtcdProbeDatabaseNearQuota
@@ -364,8 +402,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The database of {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} nears its quota.
-            description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: database is over 80% of its quota.
+            description: >-
+              The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
             runbook: docs/runbook.md#etcdprobedatabasenearquota
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedatabasenearquota'
         - alert: EtcdProbeDatabaseAtQuota
@@ -374,8 +414,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The database of {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }} has almost reached its quota.
-            description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+            summary: >-
+              {{ $labels.member }}{{ with $labels.cluster }} of {{ . }}{{ end }}: database is over 95% of its quota.
+            description: >-
+              The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
             runbook: docs/runbook.md#etcdprobedatabaseatquota
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedatabaseatquota'
 
@@ -390,8 +432,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} cannot be scraped.
-            description: It has given no metrics for five minutes (up is {{ $value }}). The disk of that member is not watched.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe cannot be scraped.
+            description: >-
+              Scrapes have failed for five minutes (up is {{ $value }}), so this member's disk is not monitored.
             runbook: docs/runbook.md#etcdprobedown
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedown'
         - alert: EtcdProbeTargetFails
@@ -400,10 +444,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The cluster {{ or $labels.cluster (print "at " $labels.instance) }} is not watched.
+            summary: >-
+              {{ or $labels.cluster $labels.instance }}: the cluster is not monitored.
             description: >-
-              /probe gave no metrics of {{ $labels.instance }} for five minutes (up is {{ $value }}): the etcd-probe is
-              down, or it refuses the target.
+              /probe has returned no metrics for {{ $labels.instance }} for five minutes (up is {{ $value }}). etcd-probe
+              is down, or it rejects the target.
             runbook: docs/runbook.md#etcdprobetargetfails
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobetargetfails'
         - alert: EtcdProbeAbsent
@@ -412,8 +457,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: No sidecar is scraped at all.
-            description: There is no etcd_probe_build_info (absent is {{ $value }}), so no other alert here can fire.
+            summary: >-
+              Prometheus scrapes no etcd-probe.
+            description: >-
+              No other EtcdProbe alert can fire (absent(etcd_probe_build_info) is {{ $value }}).
             runbook: docs/runbook.md#etcdprobeabsent
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeabsent'
         - alert: EtcdProbeVanished
@@ -425,8 +472,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} is no longer a target.
-            description: It was scraped in the last six hours ({{ $value }}), but Prometheus no longer has it in its list of targets.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe is no longer a scrape target.
+            description: >-
+              It was scraped in the last six hours (etcd_probe_build_info was {{ $value }}), but service discovery no
+              longer lists it.
             runbook: docs/runbook.md#etcdprobevanished
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobevanished'
         - alert: EtcdProbeCannotProbe
@@ -435,8 +485,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} cannot write to its probe directory.
-            description: Its state has been "failed" for five minutes (value {{ $value }}). Its status page has the reason.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe cannot write to its probe directory.
+            description: >-
+              The disk probe has failed for five minutes (the state "failed" is {{ $value }}). The status page has the
+              reason.
             runbook: docs/runbook.md#etcdprobecannotprobe
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobecannotprobe'
         - alert: EtcdProbeBacksOff
@@ -445,10 +498,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} probes the disk less often.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe is probing a troubled disk less often.
             description: >-
-              It has done so for fifteen minutes, because the disk has a problem (value {{ $value }}). Its quantiles come
-              from fewer samples.
+              The disk probe has backed off for 15 minutes (the state "backing-off" is {{ $value }}), so its quantiles
+              have fewer samples.
             runbook: docs/runbook.md#etcdprobebacksoff
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobebacksoff'
         - alert: EtcdProbeNoSamples
@@ -459,9 +513,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} has no recent sample of the disk.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe has no recent disk sample.
             description: >-
-              The last one began {{ $value | humanizeDuration }} ago, and the probe is not switched off.
+              The last sample started {{ $value | humanizeDuration }} ago, although the disk probe is on.
             runbook: docs/runbook.md#etcdprobenosamples
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobenosamples'
         - alert: EtcdProbeHistogramsMissing
@@ -472,10 +527,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Prometheus stores no histograms of the sidecar on {{ $labels.instance }}.
+            summary: >-
+              {{ $labels.instance }}: Prometheus does not store etcd-probe's histograms.
             description: >-
-              It has made {{ $value }} samples of the disk's latency, but Prometheus stores none of them: no alert on a
-              slow disk can fire.
+              The disk probe has taken {{ $value }} samples, but none are stored, so the alerts on a slow disk cannot
+              fire.
             runbook: docs/runbook.md#etcdprobehistogramsmissing
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobehistogramsmissing'
         - alert: EtcdProbeDoesNotJudge
@@ -484,10 +540,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} has stopped judging its cluster.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe has stopped checking its cluster.
             description: >-
-              Its latest report is {{ $value | humanizeDuration }} old, and so are the findings and the state of the
-              members.
+              Its last report is {{ $value | humanizeDuration }} old, so its findings are out of date.
             runbook: docs/runbook.md#etcdprobedoesnotjudge
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedoesnotjudge'
         - alert: EtcdProbeBlind
@@ -497,10 +553,10 @@ spec:
             severity: warning
           annotations:
             summary: >-
-              The etcd-probe on {{ $labels.instance }} sees no member of {{ or $labels.cluster "its cluster" }}, or none over gRPC.
+              {{ $labels.instance }}: etcd-probe cannot check {{ or $labels.cluster "its cluster" }}.
             description: >-
-              Its status has been unknown for five minutes (value {{ $value }}); certificates, endpoints or the network
-              are the usual reasons.
+              The status has been UNKNOWN for five minutes (etcd_probe_status is {{ $value }}). Check its endpoints, its
+              certificates and the network.
             runbook: docs/runbook.md#etcdprobeblind
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeblind'
         - alert: EtcdProbePauses
@@ -510,10 +566,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The sidecar on {{ $labels.instance }} is paused again and again.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe is repeatedly paused.
             description: >-
-              For 15 minutes an idle thread has woken up to {{ $value | humanizeDuration }} late. Latencies of that length
-              may come from these pauses, not from the disk.
+              For 15 minutes, an idle thread has woken up to {{ $value | humanizeDuration }} late. Latencies of that
+              length may come from these pauses and not from the disk.
             runbook: docs/runbook.md#etcdprobepauses
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobepauses'
         - alert: EtcdProbeDropsEvents
@@ -522,8 +579,10 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: The sidecar on {{ $labels.instance }} loses events.
-            description: "{{ $value | printf \"%.0f\" }} event(s) could not be written to their sink in 15 minutes."
+            summary: >-
+              {{ $labels.instance }}: etcd-probe is dropping events.
+            description: >-
+              {{ $value | printf "%.0f" }} event(s) could not be written in the last 15 minutes.
             runbook: docs/runbook.md#etcdprobedropsevents
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobedropsevents'
         - alert: EtcdProbeExpensive
@@ -535,8 +594,10 @@ spec:
           labels:
             severity: info
           annotations:
-            summary: The sidecar on {{ $labels.instance }} takes more processor time than it should.
-            description: It has used {{ $value | humanizePercentage }} of a processor for half an hour.
+            summary: >-
+              {{ $labels.instance }}: etcd-probe uses too much CPU.
+            description: >-
+              It has used {{ $value | humanizePercentage }} of a CPU for half an hour.
             runbook: docs/runbook.md#etcdprobeexpensive
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeexpensive'
     - name: etcd-members
@@ -562,9 +623,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: An fdatasync of {{ $labels.instance }} took about as long as the election timeout, or longer.
+            summary: >-
+              {{ $labels.instance }}: disk stalled long enough to trigger an election.
             description: >-
-              {{ $value | printf "%.0f" }} fdatasync(s) of the WAL in the last 15 minutes took more than 1.024 s.
+              {{ $value | printf "%.0f" }} WAL fsync(s) took more than 1.024s in the last 15 minutes.
             runbook: docs/runbook.md#etcdwalsyncstalllosesleadership
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncstalllosesleadership'
         - alert: EtcdWalSyncStallDelaysHeartbeats
@@ -582,9 +644,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: An fdatasync of {{ $labels.instance }} took longer than two heartbeats.
+            summary: >-
+              {{ $labels.instance }}: disk stalled long enough to delay heartbeats.
             description: >-
-              {{ $value | printf "%.0f" }} fdatasync(s) of the WAL in the last 15 minutes took more than 256 ms.
+              {{ $value | printf "%.0f" }} WAL fsync(s) took more than 256ms in the last 15 minutes.
             runbook: docs/runbook.md#etcdwalsyncstalldelaysheartbeats
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncstalldelaysheartbeats'
         - alert: EtcdWalSyncSlow
@@ -597,8 +660,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The p99 of {{ $labels.instance }}'s WAL fdatasync is over 16 ms.
-            description: "{{ $value | humanizePercentage }} of them took more than 16 ms; etcd asks for a p99 of 10 ms."
+            summary: >-
+              {{ $labels.instance }}: disk is slow (WAL fsync p99 over 16ms).
+            description: >-
+              {{ $value | humanizePercentage }} of the fsyncs took more than 16ms. etcd needs a p99 below 10ms.
             runbook: docs/runbook.md#etcdwalsyncslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncslow'
         - alert: EtcdWalSyncVerySlow
@@ -611,8 +676,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The p99 of {{ $labels.instance }}'s WAL fdatasync is over 64 ms.
-            description: "{{ $value | humanizePercentage }} of them took more than 64 ms; etcd asks for a p99 of 10 ms."
+            summary: >-
+              {{ $labels.instance }}: disk is very slow (WAL fsync p99 over 64ms).
+            description: >-
+              {{ $value | humanizePercentage }} of the fsyncs took more than 64ms. etcd needs a p99 below 10ms.
             runbook: docs/runbook.md#etcdwalsyncveryslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdwalsyncveryslow'
         - alert: EtcdCommitSlow
@@ -625,8 +692,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The p99 of {{ $labels.instance }}'s database commits is over 32 ms.
-            description: "{{ $value | humanizePercentage }} of them took more than 32 ms; etcd asks for a p99 of 25 ms."
+            summary: >-
+              {{ $labels.instance }}: database commits are slow (p99 over 32ms).
+            description: >-
+              {{ $value | humanizePercentage }} of the commits took more than 32ms. etcd needs a p99 below 25ms.
             runbook: docs/runbook.md#etcdcommitslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitslow'
         - alert: EtcdCommitVerySlow
@@ -639,8 +708,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The p99 of {{ $labels.instance }}'s database commits is over 128 ms.
-            description: "{{ $value | humanizePercentage }} of them took more than 128 ms; etcd asks for a p99 of 25 ms."
+            summary: >-
+              {{ $labels.instance }}: database commits are very slow (p99 over 128ms).
+            description: >-
+              {{ $value | humanizePercentage }} of the commits took more than 128ms. etcd needs a p99 below 25ms.
             runbook: docs/runbook.md#etcdcommitveryslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitveryslow'
         - alert: EtcdOneMemberSlow
@@ -669,9 +740,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The disk of {{ $labels.instance }} is far slower than those of its peers.
+            summary: >-
+              {{ $labels.instance }}: disk is much slower than the other members' disks.
             description: >-
-              Its WAL fdatasyncs take {{ $value | humanizeDuration }} on average, more than four times the median of the
+              Its WAL fsyncs take {{ $value | humanizeDuration }} on average, more than four times the median of the
               members.
             runbook: docs/runbook.md#etcdonememberslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdonememberslow'
@@ -688,10 +760,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} sent heartbeats late, and its fdatasyncs were not the reason."
+            summary: >-
+              {{ $labels.instance }}: heartbeats are late, but not because of slow fsyncs.
             description: >-
-              {{ $value | printf "%.0f" }} late heartbeat(s) in 10 minutes while no fdatasync took more than 64 ms: too
-              little processor time, a slow write(2), or a log that blocks.
+              {{ $value | printf "%.0f" }} heartbeat(s) were late in 10 minutes while no fsync took more than 64ms. Look
+              for too little CPU, a slow write(2) or a blocked log.
             runbook: docs/runbook.md#etcdheartbeatslatenotbydisk
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdheartbeatslatenotbydisk'
         - alert: EtcdHistogramsMissing
@@ -702,10 +775,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Prometheus stores no histograms of {{ $labels.instance }}.
+            summary: >-
+              {{ $labels.instance }}: Prometheus does not store etcd's histograms.
             description: >-
-              The member is scraped (etcd_server_has_leader is {{ $value }}), but without the latency of its disk: no
-              alert on a slow disk can fire.
+              The member is scraped (etcd_server_has_leader is {{ $value }}), but its disk latency is not stored, so the
+              alerts on a slow disk cannot fire.
             runbook: docs/runbook.md#etcdhistogramsmissing
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdhistogramsmissing'
         - alert: EtcdFdsRunOut
@@ -715,8 +789,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} runs out of file descriptors."
-            description: "{{ $value | humanizePercentage }} of them are in use."
+            summary: >-
+              {{ $labels.instance }}: running out of file descriptors.
+            description: >-
+              {{ $value | humanizePercentage }} of the file descriptors are in use.
             runbook: docs/runbook.md#etcdfdsrunout
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdfdsrunout'
 
@@ -728,10 +804,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: No member of {{ or $labels.cluster $labels.job }} has a leader.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: no leader.
             description: >-
-              For a minute, etcd_server_has_leader has been {{ $value }} on each member that answers. Without a leader a
-              cluster takes no writes.
+              No member that responds has had a leader for a minute (etcd_server_has_leader is {{ $value }}), so writes
+              fail.
             runbook: docs/runbook.md#etcdnoleader
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdnoleader'
         - alert: EtcdMemberHasNoLeader
@@ -742,8 +819,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The member {{ $labels.instance }} has no leader while others have one.
-            description: Its etcd_server_has_leader has been {{ $value }} for two minutes. It confirms no writes.
+            summary: >-
+              {{ $labels.instance }}: has no leader, while other members have one.
+            description: >-
+              The member has had no leader for two minutes (etcd_server_has_leader is {{ $value }}), so writes through it
+              fail.
             runbook: docs/runbook.md#etcdmemberhasnoleader
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberhasnoleader'
         - alert: EtcdInsufficientMembers
@@ -757,10 +837,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Too few members of {{ or $labels.cluster $labels.job }} answer Prometheus to be a quorum.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: too few members respond for a quorum.
             description: >-
-              {{ $value }} member(s) have not answered for three minutes. They are down, or Prometheus does not reach
-              them.
+              {{ $value }} member(s) have not responded for three minutes. They are down, or Prometheus cannot reach them.
             runbook: docs/runbook.md#etcdinsufficientmembers
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdinsufficientmembers'
         - alert: EtcdMemberDown
@@ -769,8 +849,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The member {{ $labels.instance }} does not answer.
-            description: Prometheus has had no metrics of it for five minutes (up is {{ $value }}).
+            summary: >-
+              {{ $labels.instance }}: not responding.
+            description: >-
+              Scrapes have failed for five minutes (up is {{ $value }}).
             runbook: docs/runbook.md#etcdmemberdown
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberdown'
         - alert: EtcdCommitsStand
@@ -781,8 +863,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The cluster {{ or $labels.cluster $labels.job }} commits nothing although proposals are pending.
-            description: "{{ $value }} proposal(s) are pending and the commit index has not moved for two minutes."
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: writes are not committing.
+            description: >-
+              {{ $value }} proposal(s) are pending, and the commit index has not moved for two minutes.
             runbook: docs/runbook.md#etcdcommitsstand
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcommitsstand'
         - alert: EtcdLeaderChangesOften
@@ -799,10 +883,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The leader of {{ or $labels.cluster $labels.job }} changes again and again.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: the leader keeps changing.
             description: >-
-              Most members saw {{ $value | printf "%.0f" }} changes or more in 15 minutes; a rolling restart makes one for
-              each member at most.
+              Most members saw at least {{ $value | printf "%.0f" }} leader changes in 15 minutes, which is more than a
+              rolling restart explains.
             runbook: docs/runbook.md#etcdleaderchangesoften
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdleaderchangesoften'
         - alert: EtcdMemberLosesSightOfLeader
@@ -815,10 +900,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.instance }} loses its leader while the others keep it."
+            summary: >-
+              {{ $labels.instance }}: keeps losing its leader, while other members do not.
             description: >-
-              In 15 minutes it saw {{ $value | printf "%.0f" }} leader changes more than most members. Heartbeats reach it
-              too late, and the others reject the elections that it starts.
+              In 15 minutes it saw {{ $value | printf "%.0f" }} more leader changes than most members. It misses
+              heartbeats and starts elections, which the others reject.
             runbook: docs/runbook.md#etcdmemberlosessightofleader
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberlosessightofleader'
         - alert: EtcdProposalsFail
@@ -830,8 +916,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Writes to {{ or $labels.cluster $labels.job }} fail.
-            description: "{{ $value | printf \"%.0f\" }} proposals failed in 15 minutes."
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: writes are failing.
+            description: >-
+              {{ $value | printf "%.0f" }} proposals failed in 15 minutes.
             runbook: docs/runbook.md#etcdproposalsfail
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdproposalsfail'
         - alert: EtcdPeerRoundTripSlow
@@ -854,8 +942,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The network from {{ $labels.instance }} to its peer {{ $labels.To }} is slow.
-            description: Their round trips take {{ $value | humanizeDuration }} on average, half a heartbeat or more.
+            summary: >-
+              {{ $labels.instance }}: network to peer {{ $labels.To }} is slow.
+            description: >-
+              Round trips take {{ $value | humanizeDuration }} on average, which is at least half a heartbeat interval.
             runbook: docs/runbook.md#etcdpeerroundtripslow
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdpeerroundtripslow'
         - alert: EtcdMemberNotScraped
@@ -868,9 +958,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Prometheus does not know all members of {{ or $labels.cluster $labels.job }}.
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: some members are not scraped.
             description: >-
-              The cluster has {{ $value }} members, and fewer are targets. No alert covers a member that is missing there.
+              The cluster has {{ $value }} members, but Prometheus has fewer targets. No alert covers the others.
             runbook: docs/runbook.md#etcdmembernotscraped
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmembernotscraped'
         - alert: EtcdDatabaseNearQuota
@@ -879,8 +970,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The database of {{ $labels.instance }} nears its quota.
-            description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+            summary: >-
+              {{ $labels.instance }}: database is over 80% of its quota.
+            description: >-
+              The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
             runbook: docs/runbook.md#etcddatabasenearquota
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddatabasenearquota'
         - alert: EtcdDatabaseAtQuota
@@ -889,7 +982,9 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: The database of {{ $labels.instance }} has almost reached its quota.
-            description: It takes {{ $value | humanizePercentage }} of the quota; at 100 % the cluster refuses writes.
+            summary: >-
+              {{ $labels.instance }}: database is over 95% of its quota.
+            description: >-
+              The database uses {{ $value | humanizePercentage }} of its quota. At 100%, the cluster refuses writes.
             runbook: docs/runbook.md#etcddatabaseatquota
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddatabaseatquota'

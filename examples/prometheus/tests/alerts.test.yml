@@ -21,10 +21,10 @@ tests:
         exp_alerts:
           - exp_labels: {beyond: "leadership_at_risk", instance: "m1:9579", job: "control-plane-probe", origin: "disk", severity: "critical"}
             exp_annotations:
-              description: "1 write(s) in the last 15 minutes took longer than the election timeout minus a heartbeat interval. Other threads ran on time, so it was the disk. The longest of the last hour took 1.2s."
+              description: "1 write(s) stalled in the last 15 minutes while other threads ran on time. The longest of the last hour took 1.2s."
               runbook: "docs/runbook.md#etcdprobediskstalllosesleadership"
               runbook_url: "docs/runbook.md#etcdprobediskstalllosesleadership"
-              summary: "The disk of m1:9579 stood still long enough to cost a leader its leadership."
+              summary: "m1:9579: disk stalled long enough to trigger an election."
   # While the timing is only assumed, neither is critical below 5 s.
   - interval: 1m
     input_series:
@@ -55,10 +55,10 @@ tests:
         exp_alerts:
           - exp_labels: {beyond: "late_heartbeat", instance: "m1:9579", job: "control-plane-probe", origin: "disk", severity: "warning"}
             exp_annotations:
-              description: "1 write(s) in the last 15 minutes took longer than two heartbeat intervals; a leader's heartbeats would have been late. The longest of the last hour took an unknown time."
+              description: "1 write(s) took longer than two heartbeat intervals in the last 15 minutes. The longest of the last hour took an unknown time."
               runbook: "docs/runbook.md#etcdprobediskstalldelaysheartbeats"
               runbook_url: "docs/runbook.md#etcdprobediskstalldelaysheartbeats"
-              summary: "The disk of m1:9579 stood still for more than two heartbeats."
+              summary: "m1:9579: disk stalled long enough to delay heartbeats."
   # A write that takes 0.9 s is no news of an election; the next second is.
   - interval: 1m
     input_series:
@@ -72,10 +72,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "It has taken 31s so far. If a leader sends no heartbeat for so long, the others may elect a new one."
+              description: "The write has taken 31s so far, which is long enough to trigger an election."
               runbook: "docs/runbook.md#etcdprobediskhangs"
               runbook_url: "docs/runbook.md#etcdprobediskhangs"
-              summary: "A write to the disk of m1:9579 hangs."
+              summary: "m1:9579: a write to the disk is hanging."
   # 1 sample in 100 over 10 ms, then 2 in 100; then too few samples to say so.
   - interval: 1m
     input_series:
@@ -88,10 +88,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "2% of the fdatasyncs of the last 10 minutes took more than 10 ms; etcd asks for less than 1 %."
+              description: "2% of the fsyncs in the last 10 minutes took more than 10ms. etcd needs this to stay below 1%."
               runbook: "docs/runbook.md#etcdprobediskslow"
               runbook_url: "docs/runbook.md#etcdprobediskslow"
-              summary: "The p99 of fdatasync on m1:9579 is over etcd's 10 ms."
+              summary: "m1:9579: disk is slow (fsync p99 over 10ms)."
   # 1 sample in 100 over 50 ms, then 2 in 100.
   - interval: 1m
     input_series:
@@ -104,10 +104,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "2% of the fdatasyncs of the last 10 minutes took more than 50 ms."
+              description: "2% of the fsyncs in the last 10 minutes took more than 50ms."
               runbook: "docs/runbook.md#etcdprobediskveryslow"
               runbook_url: "docs/runbook.md#etcdprobediskveryslow"
-              summary: "The p99 of fdatasync on m1:9579 is over 50 ms."
+              summary: "m1:9579: disk is very slow (fsync p99 over 50ms)."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -119,10 +119,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "1 write(s) or sync(s) of the probe failed in the last 15 minutes. etcd exits after a failed sync."
+              description: "1 write(s) or fsync(s) of the disk probe failed in the last 15 minutes. etcd exits when an fsync fails."
               runbook: "docs/runbook.md#etcdprobediskrefuseswrites"
               runbook_url: "docs/runbook.md#etcdprobediskrefuseswrites"
-              summary: "The volume of m1:9579 refused writes or syncs."
+              summary: "m1:9579: disk writes are failing."
   # The disk stands still, then the machine.
   - interval: 1m
     input_series:
@@ -135,10 +135,10 @@ tests:
         exp_alerts:
           - exp_labels: {beyond: "late_heartbeat", instance: "m1:9579", job: "control-plane-probe", origin: "host", severity: "warning"}
             exp_annotations:
-              description: "1 time(s) in the last 15 minutes no thread ran for more than two heartbeat intervals: no processor time, or a virtual machine that was paused or migrated."
+              description: "No thread ran for more than two heartbeat intervals, 1 time(s) in the last 15 minutes. The machine was short of CPU, or the virtual machine was paused or migrated."
               runbook: "docs/runbook.md#etcdprobehoststands"
               runbook_url: "docs/runbook.md#etcdprobehoststands"
-              summary: "The machine m1:9579 stood still, not its disk."
+              summary: "m1:9579: the whole machine was paused."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -150,10 +150,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "It is mounted read-only (value 1), usually after an error of the device."
+              description: "The kernel usually remounts a volume read-only after a disk error (etcd_probe_volume_read_only is 1)."
               runbook: "docs/runbook.md#etcdprobevolumereadonly"
               runbook_url: "docs/runbook.md#etcdprobevolumereadonly"
-              summary: "The volume with etcd's data on m1:9579 takes no writes."
+              summary: "m1:9579: etcd's volume is read-only."
   # 3 % free, then 2 %. On the small volume two WAL segments fit, then fewer. On the large one 2.5 % are 50 GB.
   - interval: 1m
     input_series:
@@ -170,16 +170,16 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "Only 2% of it is free. Once a WAL segment of 64 MB does not fit any more, ext4 fills up at once, and etcd exits."
+              description: "Only 2% is free. etcd exits when it cannot write."
               runbook: "docs/runbook.md#etcdprobevolumefull"
               runbook_url: "docs/runbook.md#etcdprobevolumefull"
-              summary: "The volume with etcd's data on m1:9579 is about to be full."
+              summary: "m1:9579: etcd's volume is almost full."
           - exp_labels: {instance: "m2:9579", job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "Only 6% of it is free. Once a WAL segment of 64 MB does not fit any more, ext4 fills up at once, and etcd exits."
+              description: "Only 6% is free. etcd exits when it cannot write."
               runbook: "docs/runbook.md#etcdprobevolumefull"
               runbook_url: "docs/runbook.md#etcdprobevolumefull"
-              summary: "The volume with etcd's data on m2:9579 is about to be full."
+              summary: "m2:9579: etcd's volume is almost full."
   # One stays at 38 % free. The other loses 25 MB a minute; after two hours that is no trend yet, after six it is.
   - interval: 5m
     input_series:
@@ -194,10 +194,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "30% of it is free, and it has shrunk through the last hours at a rate that uses it up within 24 hours."
+              description: "30% is free. At the rate of the last six hours, that lasts less than 24 hours."
               runbook: "docs/runbook.md#etcdprobevolumefilling"
               runbook_url: "docs/runbook.md#etcdprobevolumefilling"
-              summary: "The volume with etcd's data on m1:9579 will be full within a day."
+              summary: "m1:9579: etcd's volume will be full within a day."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -209,10 +209,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "999 inodes are free; without one etcd cannot create a WAL segment."
+              description: "999 inodes are free. Without an inode, etcd cannot create a WAL segment."
               runbook: "docs/runbook.md#etcdprobevolumefewinodes"
               runbook_url: "docs/runbook.md#etcdprobevolumefewinodes"
-              summary: "The volume with etcd's data on m1:9579 runs out of inodes."
+              summary: "m1:9579: etcd's volume is running out of inodes."
   # Two sidecars see that m1's peer certificate is overdue. m2's server certificate expires sooner, but is not overdue.
   - interval: 1m
     input_series:
@@ -234,13 +234,13 @@ tests:
               description: "It is valid until 1970-01-02 00:00:00 +0000 UTC. New connections fail after that."
               runbook: "docs/runbook.md#etcdprobecertificateexpiring"
               runbook_url: "docs/runbook.md#etcdprobecertificateexpiring"
-              summary: "The peer certificate of m1 must be renewed."
+              summary: "m1: the peer certificate must be renewed."
           - exp_labels: {instance: "m2:9579", member: "cluster", use: "client", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
               description: "It is valid until 1970-01-02 00:00:00 +0000 UTC. New connections fail after that."
               runbook: "docs/runbook.md#etcdprobecertificateexpiring"
               runbook_url: "docs/runbook.md#etcdprobecertificateexpiring"
-              summary: "The client certificate of m2:9579 must be renewed."
+              summary: "m2:9579: the client certificate must be renewed."
   # One sidecar of three calls m3 down, and it is the one that is cut off; then two do.
   - interval: 1m
     input_series:
@@ -258,10 +258,10 @@ tests:
         exp_alerts:
           - exp_labels: {cause: "member-down", job: "control-plane-probe", member: "m3", severity: "critical"}
             exp_annotations:
-              description: "For five minutes etcd-probe has rated member-down of m3 as critical (severity 3 of 3): without one more member the cluster takes no writes."
+              description: "The finding has been critical for five minutes (severity 3 of 3). If one more member fails, writes stop."
               runbook: "docs/runbook.md#etcdprobenosparemember"
               runbook_url: "docs/runbook.md#etcdprobenosparemember"
-              summary: "m3 is missing, and no other member may fail."
+              summary: "m3: member-down, and the cluster cannot lose another member."
   # Only the sidecar beside a member sees that its disk is full, and is believed.
   - interval: 1m
     input_series:
@@ -278,10 +278,10 @@ tests:
         exp_alerts:
           - exp_labels: {cause: "disk-full", job: "control-plane-probe", member: "m2", severity: "critical"}
             exp_annotations:
-              description: "etcd-probe rates disk-full of m2 as critical (severity 3 of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it."
+              description: "The finding is critical (severity 3 of 3). etcd-probe's status page has the details and the next step."
               runbook: "docs/runbook.md#etcdprobefindingcritical"
               runbook_url: "docs/runbook.md#etcdprobefindingcritical"
-              summary: "m2 endangers the control plane: disk-full."
+              summary: "m2: disk-full."
   # Two clusters whose nodes have the same names and addresses. The sidecar of one was just replaced by a new pod.
   - interval: 1m
     input_series:
@@ -310,10 +310,10 @@ tests:
         exp_alerts:
           - exp_labels: {cause: "disk-slow", job: "control-plane-probe", member: "m1", severity: "warning"}
             exp_annotations:
-              description: "etcd-probe has warned of disk-slow of m1 for five minutes (severity 2 of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it."
+              description: "The warning has lasted for five minutes (severity 2 of 3). etcd-probe's status page has the details and the next step."
               runbook: "docs/runbook.md#etcdprobefindingwarning"
               runbook_url: "docs/runbook.md#etcdprobefindingwarning"
-              summary: "m1 has a problem: disk-slow."
+              summary: "m1: disk-slow."
   # A rolling restart makes three changes; then six in a quarter of an hour. One of the sidecars restarts in between.
   - interval: 1m
     input_series:
@@ -327,10 +327,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "6 changes in 15 minutes; a rolling restart makes one for each member at most."
+              description: "The leader changed 6 times in 15 minutes, which is more than a rolling restart explains."
               runbook: "docs/runbook.md#etcdprobeleaderflaps"
               runbook_url: "docs/runbook.md#etcdprobeleaderflaps"
-              summary: "The leader of the cluster watched by control-plane-probe changes again and again."
+              summary: "control-plane-probe: the leader keeps changing."
   # Six planned moves, then four elections.
   - interval: 1m
     input_series:
@@ -365,10 +365,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "No member has led for a minute, according to most sidecars (value 0)."
+              description: "Most sidecars have seen no leader for a minute (etcd_probe_member_is_leader is 0), so writes fail."
               runbook: "docs/runbook.md#etcdprobenoleader"
               runbook_url: "docs/runbook.md#etcdprobenoleader"
-              summary: "The cluster watched by control-plane-probe has no leader."
+              summary: "control-plane-probe: no leader."
   # An election stops commits for 2s, and later all disks hang for 12s.
   - interval: 1m
     input_series:
@@ -381,10 +381,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "No write committed for 12s within the last minute. If the cluster serves Kubernetes, its controllers lose their leases after 10s."
+              description: "No write committed for 12s within the last minute. Kubernetes controllers lose their leases after 10s."
               runbook: "docs/runbook.md#etcdprobewritesstalled"
               runbook_url: "docs/runbook.md#etcdprobewritesstalled"
-              summary: "The cluster watched by control-plane-probe stopped committing writes."
+              summary: "control-plane-probe: writes are not committing."
       - {alertname: EtcdProbeWritesStalled, eval_time: 7m, exp_alerts: []}
   # One sidecar does not reach m3, then two.
   - interval: 1m
@@ -399,10 +399,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", member: "m3", severity: "warning"}
             exp_annotations:
-              description: "The median of the sidecars is 0, where 1 means that the member answers and 0 that it does not."
+              description: "Most sidecars have had no response for five minutes (etcd_probe_member_reachable is 0)."
               runbook: "docs/runbook.md#etcdprobememberunreachable"
               runbook_url: "docs/runbook.md#etcdprobememberunreachable"
-              summary: "Most sidecars get no answer from m3."
+              summary: "m3: not responding."
   # One member of three is gone, then two.
   - interval: 1m
     input_series:
@@ -425,10 +425,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "Only 1 member(s) can be reached, fewer than the quorum."
+              description: "Only 1 member(s) respond, which is fewer than a quorum needs."
               runbook: "docs/runbook.md#etcdprobequorumlost"
               runbook_url: "docs/runbook.md#etcdprobequorumlost"
-              summary: "The cluster watched by control-plane-probe has lost its quorum."
+              summary: "control-plane-probe: quorum is lost."
   # One member of three is watched.
   - interval: 1m
     input_series:
@@ -453,10 +453,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", severity: "critical"}
             exp_annotations:
-              description: "Only 1 member(s) can be reached, fewer than the quorum."
+              description: "Only 1 member(s) respond, which is fewer than a quorum needs."
               runbook: "docs/runbook.md#etcdprobequorumlost"
               runbook_url: "docs/runbook.md#etcdprobequorumlost"
-              summary: "The cluster watched by control-plane-probe has lost its quorum."
+              summary: "control-plane-probe: quorum is lost."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -473,10 +473,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", member: "m1", severity: "warning"}
             exp_annotations:
-              description: "It takes 90% of the quota; at 100 % the cluster refuses writes."
+              description: "The database uses 90% of its quota. At 100%, the cluster refuses writes."
               runbook: "docs/runbook.md#etcdprobedatabasenearquota"
               runbook_url: "docs/runbook.md#etcdprobedatabasenearquota"
-              summary: "The database of m1 nears its quota."
+              summary: "m1: database is over 80% of its quota."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -493,10 +493,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "control-plane-probe", member: "m1", severity: "critical"}
             exp_annotations:
-              description: "It takes 97.5% of the quota; at 100 % the cluster refuses writes."
+              description: "The database uses 97.5% of its quota. At 100%, the cluster refuses writes."
               runbook: "docs/runbook.md#etcdprobedatabaseatquota"
               runbook_url: "docs/runbook.md#etcdprobedatabaseatquota"
-              summary: "The database of m1 has almost reached its quota."
+              summary: "m1: database is over 95% of its quota."
   # At the threshold, then beyond it. One of the jobs has a name of its own, and a target that is no sidecar.
   - interval: 1m
     input_series:
@@ -511,16 +511,16 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "It has given no metrics for five minutes (up is 0). The disk of that member is not watched."
+              description: "Scrapes have failed for five minutes (up is 0), so this member's disk is not monitored."
               runbook: "docs/runbook.md#etcdprobedown"
               runbook_url: "docs/runbook.md#etcdprobedown"
-              summary: "The sidecar on m1:9579 cannot be scraped."
+              summary: "m1:9579: etcd-probe cannot be scraped."
           - exp_labels: {instance: "m2:9579", job: "pods", severity: "warning"}
             exp_annotations:
-              description: "It has given no metrics for five minutes (up is 0). The disk of that member is not watched."
+              description: "Scrapes have failed for five minutes (up is 0), so this member's disk is not monitored."
               runbook: "docs/runbook.md#etcdprobedown"
               runbook_url: "docs/runbook.md#etcdprobedown"
-              summary: "The sidecar on m2:9579 cannot be scraped."
+              summary: "m2:9579: etcd-probe cannot be scraped."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -532,10 +532,10 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: "prod", instance: "10.0.0.1:2379", job: "control-plane-fleet", severity: "warning"}
             exp_annotations:
-              description: "/probe gave no metrics of 10.0.0.1:2379 for five minutes (up is 0): the etcd-probe is down, or it refuses the target."
+              description: "/probe has returned no metrics for 10.0.0.1:2379 for five minutes (up is 0). etcd-probe is down, or it rejects the target."
               runbook: "docs/runbook.md#etcdprobetargetfails"
               runbook_url: "docs/runbook.md#etcdprobetargetfails"
-              summary: "The cluster prod is not watched."
+              summary: "prod: the cluster is not monitored."
   # Two clusters with members of one name: the alert says which.
   - interval: 1m
     input_series:
@@ -548,19 +548,19 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: "prod", job: "control-plane-fleet", severity: "critical"}
             exp_annotations:
-              description: "No member has led for a minute, according to most sidecars (value 0)."
+              description: "Most sidecars have seen no leader for a minute (etcd_probe_member_is_leader is 0), so writes fail."
               runbook: "docs/runbook.md#etcdprobenoleader"
               runbook_url: "docs/runbook.md#etcdprobenoleader"
-              summary: "The cluster prod has no leader."
+              summary: "prod: no leader."
       - alertname: EtcdProbeFindingCritical
         eval_time: 10m
         exp_alerts:
           - exp_labels: {cause: "disk-full", cluster: "prod", job: "control-plane-fleet", member: "m1", severity: "critical"}
             exp_annotations:
-              description: "etcd-probe rates disk-full of m1 as critical (severity 3 of 3). The text, the figures and the advice are on the status page of each etcd-probe that watches it."
+              description: "The finding is critical (severity 3 of 3). etcd-probe's status page has the details and the next step."
               runbook: "docs/runbook.md#etcdprobefindingcritical"
               runbook_url: "docs/runbook.md#etcdprobefindingcritical"
-              summary: "m1 of prod endangers the control plane: disk-full."
+              summary: "m1 of prod: disk-full."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -572,10 +572,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: "warning"}
             exp_annotations:
-              description: "There is no etcd_probe_build_info (absent is 1), so no other alert here can fire."
+              description: "No other EtcdProbe alert can fire (absent(etcd_probe_build_info) is 1)."
               runbook: "docs/runbook.md#etcdprobeabsent"
               runbook_url: "docs/runbook.md#etcdprobeabsent"
-              summary: "No sidecar is scraped at all."
+              summary: "Prometheus scrapes no etcd-probe."
   # A target that is down is no vanished one; one that is gone is.
   - interval: 1m
     input_series:
@@ -588,10 +588,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "It was scraped in the last six hours (1), but Prometheus no longer has it in its list of targets."
+              description: "It was scraped in the last six hours (etcd_probe_build_info was 1), but service discovery no longer lists it."
               runbook: "docs/runbook.md#etcdprobevanished"
               runbook_url: "docs/runbook.md#etcdprobevanished"
-              summary: "The sidecar on m1:9579 is no longer a target."
+              summary: "m1:9579: etcd-probe is no longer a scrape target."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -603,10 +603,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning", state: "failed"}
             exp_annotations:
-              description: "Its state has been \"failed\" for five minutes (value 1). Its status page has the reason."
+              description: "The disk probe has failed for five minutes (the state \"failed\" is 1). The status page has the reason."
               runbook: "docs/runbook.md#etcdprobecannotprobe"
               runbook_url: "docs/runbook.md#etcdprobecannotprobe"
-              summary: "The sidecar on m1:9579 cannot write to its probe directory."
+              summary: "m1:9579: etcd-probe cannot write to its probe directory."
   # It spares the disk for ten minutes, then for longer.
   - interval: 1m
     input_series:
@@ -618,10 +618,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning", state: "backing-off"}
             exp_annotations:
-              description: "It has done so for fifteen minutes, because the disk has a problem (value 1). Its quantiles come from fewer samples."
+              description: "The disk probe has backed off for 15 minutes (the state \"backing-off\" is 1), so its quantiles have fewer samples."
               runbook: "docs/runbook.md#etcdprobebacksoff"
               runbook_url: "docs/runbook.md#etcdprobebacksoff"
-              summary: "The sidecar on m1:9579 probes the disk less often."
+              summary: "m1:9579: etcd-probe is probing a troubled disk less often."
   # The last sample is 120 s old, then older; where the probe is switched off nothing is said.
   - interval: 1m
     input_series:
@@ -636,10 +636,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "The last one began 10m 0s ago, and the probe is not switched off."
+              description: "The last sample started 10m 0s ago, although the disk probe is on."
               runbook: "docs/runbook.md#etcdprobenosamples"
               runbook_url: "docs/runbook.md#etcdprobenosamples"
-              summary: "The sidecar on m1:9579 has no recent sample of the disk."
+              summary: "m1:9579: etcd-probe has no recent disk sample."
   # The histograms are there, and then only the rest of the page.
   - interval: 1m
     input_series:
@@ -652,10 +652,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "It has made 60 samples of the disk's latency, but Prometheus stores none of them: no alert on a slow disk can fire."
+              description: "The disk probe has taken 60 samples, but none are stored, so the alerts on a slow disk cannot fire."
               runbook: "docs/runbook.md#etcdprobehistogramsmissing"
               runbook_url: "docs/runbook.md#etcdprobehistogramsmissing"
-              summary: "Prometheus stores no histograms of the sidecar on m1:9579."
+              summary: "m1:9579: Prometheus does not store etcd-probe's histograms."
   # It judges every minute, as far as can be seen here, and then no longer.
   - interval: 1m
     input_series:
@@ -667,10 +667,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "Its latest report is 7m 0s old, and so are the findings and the state of the members."
+              description: "Its last report is 7m 0s old, so its findings are out of date."
               runbook: "docs/runbook.md#etcdprobedoesnotjudge"
               runbook_url: "docs/runbook.md#etcdprobedoesnotjudge"
-              summary: "The sidecar on m1:9579 has stopped judging its cluster."
+              summary: "m1:9579: etcd-probe has stopped checking its cluster."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -682,10 +682,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning", status: "unknown"}
             exp_annotations:
-              description: "Its status has been unknown for five minutes (value 1); certificates, endpoints or the network are the usual reasons."
+              description: "The status has been UNKNOWN for five minutes (etcd_probe_status is 1). Check its endpoints, its certificates and the network."
               runbook: "docs/runbook.md#etcdprobeblind"
               runbook_url: "docs/runbook.md#etcdprobeblind"
-              summary: "The etcd-probe on m1:9579 sees no member of its cluster, or none over gRPC."
+              summary: "m1:9579: etcd-probe cannot check its cluster."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -698,10 +698,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "warning"}
             exp_annotations:
-              description: "For 15 minutes an idle thread has woken up to 400ms late. Latencies of that length may come from these pauses, not from the disk."
+              description: "For 15 minutes, an idle thread has woken up to 400ms late. Latencies of that length may come from these pauses and not from the disk."
               runbook: "docs/runbook.md#etcdprobepauses"
               runbook_url: "docs/runbook.md#etcdprobepauses"
-              summary: "The sidecar on m1:9579 is paused again and again."
+              summary: "m1:9579: etcd-probe is repeatedly paused."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -713,10 +713,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "info"}
             exp_annotations:
-              description: "45 event(s) could not be written to their sink in 15 minutes."
+              description: "45 event(s) could not be written in the last 15 minutes."
               runbook: "docs/runbook.md#etcdprobedropsevents"
               runbook_url: "docs/runbook.md#etcdprobedropsevents"
-              summary: "The sidecar on m1:9579 loses events."
+              summary: "m1:9579: etcd-probe is dropping events."
   # Not quite a tenth of a processor, then a fifth.
   - interval: 1m
     input_series:
@@ -733,7 +733,22 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "m1:9579", job: "control-plane-probe", severity: "info"}
             exp_annotations:
-              description: "It has used 20% of a processor for half an hour."
+              description: "It has used 20% of a CPU for half an hour."
               runbook: "docs/runbook.md#etcdprobeexpensive"
               runbook_url: "docs/runbook.md#etcdprobeexpensive"
-              summary: "The sidecar on m1:9579 takes more processor time than it should."
+              summary: "m1:9579: etcd-probe uses too much CPU."
+  # The summary starts with the member's name once the sidecar knows it.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_probe_volume_read_only{job="control-plane-probe", instance="10.0.0.1:9579"}', values: '1x3'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="10.0.0.1:9579", member="m1"}', values: '1x3'}
+    alert_rule_test:
+      - alertname: EtcdProbeVolumeReadOnly
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: "control-plane-probe", instance: "10.0.0.1:9579", severity: "critical"}
+            exp_annotations:
+              description: "The kernel usually remounts a volume read-only after a disk error (etcd_probe_volume_read_only is 1)."
+              runbook: "docs/runbook.md#etcdprobevolumereadonly"
+              runbook_url: "docs/runbook.md#etcdprobevolumereadonly"
+              summary: "m1 on 10.0.0.1:9579: etcd's volume is read-only."

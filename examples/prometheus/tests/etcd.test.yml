@@ -19,10 +19,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "1 fdatasync(s) of the WAL in the last 15 minutes took more than 1.024 s."
+              description: "1 WAL fsync(s) took more than 1.024s in the last 15 minutes."
               runbook: "docs/runbook.md#etcdwalsyncstalllosesleadership"
               runbook_url: "docs/runbook.md#etcdwalsyncstalllosesleadership"
-              summary: "An fdatasync of e1:2379 took about as long as the election timeout, or longer."
+              summary: "e1:2379: disk stalled long enough to trigger an election."
   # Where the election timeout is 5 s, a second is not critical, and four are.
   - interval: 1m
     input_series:
@@ -58,10 +58,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "1 fdatasync(s) of the WAL in the last 15 minutes took more than 256 ms."
+              description: "1 WAL fsync(s) took more than 256ms in the last 15 minutes."
               runbook: "docs/runbook.md#etcdwalsyncstalldelaysheartbeats"
               runbook_url: "docs/runbook.md#etcdwalsyncstalldelaysheartbeats"
-              summary: "An fdatasync of e1:2379 took longer than two heartbeats."
+              summary: "e1:2379: disk stalled long enough to delay heartbeats."
   # 1 % over 16 ms, then 2 %.
   - interval: 1m
     input_series:
@@ -74,10 +74,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "2% of them took more than 16 ms; etcd asks for a p99 of 10 ms."
+              description: "2% of the fsyncs took more than 16ms. etcd needs a p99 below 10ms."
               runbook: "docs/runbook.md#etcdwalsyncslow"
               runbook_url: "docs/runbook.md#etcdwalsyncslow"
-              summary: "The p99 of e1:2379's WAL fdatasync is over 16 ms."
+              summary: "e1:2379: disk is slow (WAL fsync p99 over 16ms)."
   # 1 % over 64 ms, then 2 %.
   - interval: 1m
     input_series:
@@ -90,10 +90,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "2% of them took more than 64 ms; etcd asks for a p99 of 10 ms."
+              description: "2% of the fsyncs took more than 64ms. etcd needs a p99 below 10ms."
               runbook: "docs/runbook.md#etcdwalsyncveryslow"
               runbook_url: "docs/runbook.md#etcdwalsyncveryslow"
-              summary: "The p99 of e1:2379's WAL fdatasync is over 64 ms."
+              summary: "e1:2379: disk is very slow (WAL fsync p99 over 64ms)."
   # 1 % over 32 ms, then 2 %.
   - interval: 1m
     input_series:
@@ -106,10 +106,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "2% of them took more than 32 ms; etcd asks for a p99 of 25 ms."
+              description: "2% of the commits took more than 32ms. etcd needs a p99 below 25ms."
               runbook: "docs/runbook.md#etcdcommitslow"
               runbook_url: "docs/runbook.md#etcdcommitslow"
-              summary: "The p99 of e1:2379's database commits is over 32 ms."
+              summary: "e1:2379: database commits are slow (p99 over 32ms)."
   # 1 % over 128 ms, then 2 %.
   - interval: 1m
     input_series:
@@ -122,10 +122,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "2% of them took more than 128 ms; etcd asks for a p99 of 25 ms."
+              description: "2% of the commits took more than 128ms. etcd needs a p99 below 25ms."
               runbook: "docs/runbook.md#etcdcommitveryslow"
               runbook_url: "docs/runbook.md#etcdcommitveryslow"
-              summary: "The p99 of e1:2379's database commits is over 128 ms."
+              summary: "e1:2379: database commits are very slow (p99 over 128ms)."
   # All take 20 ms, then two take 2 ms and one still 20 ms.
   - interval: 1m
     input_series:
@@ -142,10 +142,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "Its WAL fdatasyncs take 20ms on average, more than four times the median of the members."
+              description: "Its WAL fsyncs take 20ms on average, more than four times the median of the members."
               runbook: "docs/runbook.md#etcdonememberslow"
               runbook_url: "docs/runbook.md#etcdonememberslow"
-              summary: "The disk of e1:2379 is far slower than those of its peers."
+              summary: "e1:2379: disk is much slower than the other members' disks."
   # Late heartbeats beside slow fdatasyncs, then without any. Of the other member's disk nothing is known.
   - interval: 1m
     input_series:
@@ -160,10 +160,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "20 late heartbeat(s) in 10 minutes while no fdatasync took more than 64 ms: too little processor time, a slow write(2), or a log that blocks."
+              description: "20 heartbeat(s) were late in 10 minutes while no fsync took more than 64ms. Look for too little CPU, a slow write(2) or a blocked log."
               runbook: "docs/runbook.md#etcdheartbeatslatenotbydisk"
               runbook_url: "docs/runbook.md#etcdheartbeatslatenotbydisk"
-              summary: "e1:2379 sent heartbeats late, and its fdatasyncs were not the reason."
+              summary: "e1:2379: heartbeats are late, but not because of slow fsyncs."
   # The histograms are there, and then only the rest of the page.
   - interval: 1m
     input_series:
@@ -176,10 +176,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "The member is scraped (etcd_server_has_leader is 1), but without the latency of its disk: no alert on a slow disk can fire."
+              description: "The member is scraped (etcd_server_has_leader is 1), but its disk latency is not stored, so the alerts on a slow disk cannot fire."
               runbook: "docs/runbook.md#etcdhistogramsmissing"
               runbook_url: "docs/runbook.md#etcdhistogramsmissing"
-              summary: "Prometheus stores no histograms of e1:2379."
+              summary: "e1:2379: Prometheus does not store etcd's histograms."
   # Two clusters have members with the same address; only one of them has its histograms stored.
   - interval: 1m
     input_series:
@@ -205,10 +205,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "90% of them are in use."
+              description: "90% of the file descriptors are in use."
               runbook: "docs/runbook.md#etcdfdsrunout"
               runbook_url: "https://git.example.com/runbook.md#etcdfdsrunout"
-              summary: "e1:2379 runs out of file descriptors."
+              summary: "e1:2379: running out of file descriptors."
   # One member has no leader, then none has.
   - interval: 1m
     input_series:
@@ -221,10 +221,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "For a minute, etcd_server_has_leader has been 0 on each member that answers. Without a leader a cluster takes no writes."
+              description: "No member that responds has had a leader for a minute (etcd_server_has_leader is 0), so writes fail."
               runbook: "docs/runbook.md#etcdnoleader"
               runbook_url: "docs/runbook.md#etcdnoleader"
-              summary: "No member of etcd has a leader."
+              summary: "etcd: no leader."
   # A member starts, and later loses its leader, while the other keeps it.
   - interval: 1m
     input_series:
@@ -237,10 +237,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "Its etcd_server_has_leader has been 0 for two minutes. It confirms no writes."
+              description: "The member has had no leader for two minutes (etcd_server_has_leader is 0), so writes through it fail."
               runbook: "docs/runbook.md#etcdmemberhasnoleader"
               runbook_url: "docs/runbook.md#etcdmemberhasnoleader"
-              summary: "The member e1:2379 has no leader while others have one."
+              summary: "e1:2379: has no leader, while other members have one."
   # One of three members is down, then two. Another target of the job never was a member, and two members were replaced.
   - interval: 1m
     input_series:
@@ -262,20 +262,20 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e2:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "Prometheus has had no metrics of it for five minutes (up is 0)."
+              description: "Scrapes have failed for five minutes (up is 0)."
               runbook: "docs/runbook.md#etcdmemberdown"
               runbook_url: "docs/runbook.md#etcdmemberdown"
-              summary: "The member e2:2379 does not answer."
+              summary: "e2:2379: not responding."
       - {alertname: EtcdInsufficientMembers, eval_time: 28m, exp_alerts: []}
       - alertname: EtcdInsufficientMembers
         eval_time: 36m
         exp_alerts:
           - exp_labels: {job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "2 member(s) have not answered for three minutes. They are down, or Prometheus does not reach them."
+              description: "2 member(s) have not responded for three minutes. They are down, or Prometheus cannot reach them."
               runbook: "docs/runbook.md#etcdinsufficientmembers"
               runbook_url: "docs/runbook.md#etcdinsufficientmembers"
-              summary: "Too few members of etcd answer Prometheus to be a quorum."
+              summary: "etcd: too few members respond for a quorum."
   # Writes wait and get on, then they only wait.
   - interval: 1m
     input_series:
@@ -288,10 +288,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "5 proposal(s) are pending and the commit index has not moved for two minutes."
+              description: "5 proposal(s) are pending, and the commit index has not moved for two minutes."
               runbook: "docs/runbook.md#etcdcommitsstand"
               runbook_url: "docs/runbook.md#etcdcommitsstand"
-              summary: "The cluster etcd commits nothing although proposals are pending."
+              summary: "etcd: writes are not committing."
   # Two clusters with one job: one gets on, the other one only waits.
   - interval: 1m
     input_series:
@@ -305,10 +305,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "etcd", cluster: "a", severity: "critical"}
             exp_annotations:
-              description: "5 proposal(s) are pending and the commit index has not moved for two minutes."
+              description: "5 proposal(s) are pending, and the commit index has not moved for two minutes."
               runbook: "docs/runbook.md#etcdcommitsstand"
               runbook_url: "docs/runbook.md#etcdcommitsstand"
-              summary: "The cluster a commits nothing although proposals are pending."
+              summary: "a: writes are not committing."
   # A rolling restart makes three changes; then six in a quarter of an hour.
   - interval: 1m
     input_series:
@@ -322,10 +322,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "Most members saw 6 changes or more in 15 minutes; a rolling restart makes one for each member at most."
+              description: "Most members saw at least 6 leader changes in 15 minutes, which is more than a rolling restart explains."
               runbook: "docs/runbook.md#etcdleaderchangesoften"
               runbook_url: "docs/runbook.md#etcdleaderchangesoften"
-              summary: "The leader of etcd changes again and again."
+              summary: "etcd: the leader keeps changing."
   # Six planned moves.
   - interval: 1m
     input_series:
@@ -371,10 +371,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e3:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "In 15 minutes it saw 6 leader changes more than most members. Heartbeats reach it too late, and the others reject the elections that it starts."
+              description: "In 15 minutes it saw 6 more leader changes than most members. It misses heartbeats and starts elections, which the others reject."
               runbook: "docs/runbook.md#etcdmemberlosessightofleader"
               runbook_url: "docs/runbook.md#etcdmemberlosessightofleader"
-              summary: "e3:2379 loses its leader while the others keep it."
+              summary: "e3:2379: keeps losing its leader, while other members do not."
   # Five in a quarter of an hour, then sixty.
   - interval: 1m
     input_series:
@@ -389,7 +389,7 @@ tests:
               description: "60 proposals failed in 15 minutes."
               runbook: "docs/runbook.md#etcdproposalsfail"
               runbook_url: "docs/runbook.md#etcdproposalsfail"
-              summary: "Writes to etcd fail."
+              summary: "etcd: writes are failing."
   # A leader ends: 40 proposals fail at once, and then no more.
   - interval: 1m
     input_series:
@@ -409,10 +409,10 @@ tests:
         exp_alerts:
           - exp_labels: {To: "b", instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "Their round trips take 80ms on average, half a heartbeat or more."
+              description: "Round trips take 80ms on average, which is at least half a heartbeat interval."
               runbook: "docs/runbook.md#etcdpeerroundtripslow"
               runbook_url: "docs/runbook.md#etcdpeerroundtripslow"
-              summary: "The network from e1:2379 to its peer b is slow."
+              summary: "e1:2379: network to peer b is slow."
   # Two peers were slow before they died, one for 40 minutes and one for a minute. etcd goes on recording their last round
   # trip, six times as often.
   - interval: 1m
@@ -465,10 +465,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "The cluster has 3 members, and fewer are targets. No alert covers a member that is missing there."
+              description: "The cluster has 3 members, but Prometheus has fewer targets. No alert covers the others."
               runbook: "docs/runbook.md#etcdmembernotscraped"
               runbook_url: "docs/runbook.md#etcdmembernotscraped"
-              summary: "Prometheus does not know all members of etcd."
+              summary: "etcd: some members are not scraped."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -481,10 +481,10 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "warning"}
             exp_annotations:
-              description: "It takes 90% of the quota; at 100 % the cluster refuses writes."
+              description: "The database uses 90% of its quota. At 100%, the cluster refuses writes."
               runbook: "docs/runbook.md#etcddatabasenearquota"
               runbook_url: "docs/runbook.md#etcddatabasenearquota"
-              summary: "The database of e1:2379 nears its quota."
+              summary: "e1:2379: database is over 80% of its quota."
   # At the threshold, then beyond it.
   - interval: 1m
     input_series:
@@ -497,7 +497,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "e1:2379", job: "etcd", severity: "critical"}
             exp_annotations:
-              description: "It takes 97.5% of the quota; at 100 % the cluster refuses writes."
+              description: "The database uses 97.5% of its quota. At 100%, the cluster refuses writes."
               runbook: "docs/runbook.md#etcddatabaseatquota"
               runbook_url: "docs/runbook.md#etcddatabaseatquota"
-              summary: "The database of e1:2379 has almost reached its quota."
+              summary: "e1:2379: database is over 95% of its quota."

@@ -171,7 +171,10 @@ class RulesIT {
           .as(name)
           .isIn("critical", "warning", "info");
       assertThat(alert.path("for").asText()).as(name).matches("\\d+[sm]");
-      assertThat(annotations.path("summary").asText()).as(name).endsWith(".");
+      // It starts with the member or the cluster. Only EtcdProbeAbsent has neither.
+      assertThat(annotations.path("summary").asText())
+          .as(name)
+          .matches(name.equals("EtcdProbeAbsent") ? ".+[.]" : "\\{\\{.+}}: .+[.]");
       assertThat(annotations.path("description").asText()).as(name).contains("{{ $value");
       assertThat(annotations.path("runbook").asText())
           .isEqualTo("docs/runbook.md#" + name.toLowerCase(java.util.Locale.ROOT));
@@ -215,7 +218,7 @@ class RulesIT {
     Set<String> headings = new TreeSet<>();
     try (Stream<String> lines = runbook.lines()) {
       lines
-          .filter(line -> line.startsWith("### "))
+          .filter(line -> line.startsWith("### Etcd"))
           .forEach(line -> headings.add(line.substring(4)));
     }
     return headings;

@@ -17,77 +17,78 @@ public enum MetricCatalog {
   DISK_FSYNC_DURATION(
       "etcd_probe_disk_fsync_duration_seconds",
       HISTOGRAM,
-      "Time of the probe's fdatasync(2), seconds; the buckets hold H, 2H, (E-1)H and (2E-1)H of the"
-          + " member's timing and begin anew when that changes."),
+      "Duration of the disk probe's fdatasync(2). The buckets include the limits of"
+          + " etcd_probe_disk_stalls_total, and reset when the member's timing changes."),
   DISK_WRITE_DURATION(
       "etcd_probe_disk_write_duration_seconds",
       HISTOGRAM,
-      "Time of the probe's write(2) before the fdatasync, seconds; buckets as those of the"
-          + " fdatasync."),
+      "Duration of the disk probe's write(2). The buckets are those of the fsync histogram."),
   DISK_RESPONSE_DURATION(
       "etcd_probe_disk_response_duration_seconds",
       HISTOGRAM,
-      "Time from when the probe's sample was due until it was durable, seconds: a stall counts for"
-          + " all samples that waited for it; buckets as those of the fdatasync."),
+      "Time from when a disk sample was due until it was durable, so a stall counts for"
+          + " every sample that waited for it. The buckets are those of the fsync histogram."),
   DISK_SERVICE_MAX(
       "etcd_probe_disk_service_max_seconds",
       GAUGE,
-      "Longest write and fdatasync of the window, seconds; one under way counts with its time so"
-          + " far, pauses of the probe itself do not count.",
+      "Longest write plus fsync in the window. A write in progress counts with its time so"
+          + " far. Pauses of etcd-probe itself do not count.",
       "window"),
   DISK_STALLS(
       "etcd_probe_disk_stalls_total",
       COUNTER,
-      "Samples whose write and fdatasync took longer than H (heartbeat), 2H (late_heartbeat),"
-          + " (E-1)H (leadership_at_risk), (2E-1)H (leadership_lost) of the timing at that time;"
-          + " each counts under every limit it exceeds. origin is the part that paused.",
+      "Disk samples that took longer than one heartbeat interval (heartbeat) or two"
+          + " (late_heartbeat), or long enough that an election is possible (leadership_at_risk)"
+          + " or certain (leadership_lost). A sample counts under every limit that it exceeds. The"
+          + " origin is what paused.",
       "beyond",
       "origin"),
-  DISK_SAMPLES("etcd_probe_disk_samples_total", COUNTER, "Samples of the probe."),
+  DISK_SAMPLES("etcd_probe_disk_samples_total", COUNTER, "Samples taken by the disk probe."),
   DISK_FAILURES(
-      "etcd_probe_disk_failures_total", COUNTER, "Failed writes and fdatasyncs of the probe."),
+      "etcd_probe_disk_failures_total", COUNTER, "Failed writes and fsyncs of the disk probe."),
   DISK_SKIPPED_SAMPLES(
       "etcd_probe_disk_skipped_samples_total",
       COUNTER,
-      "Samples skipped because the probe backed off or one hung."),
-  DISK_WRITTEN_BYTES("etcd_probe_disk_written_bytes_total", COUNTER, "Bytes written by the probe."),
+      "Samples skipped because the disk probe backed off or a write hung."),
+  DISK_WRITTEN_BYTES(
+      "etcd_probe_disk_written_bytes_total", COUNTER, "Bytes written by the disk probe."),
   DISK_PROBE_STATE(
-      "etcd_probe_disk_probe_state", GAUGE, "1 for the probe's present state, else 0.", "state"),
+      "etcd_probe_disk_probe_state",
+      GAUGE,
+      "1 for the disk probe's current state, otherwise 0.",
+      "state"),
   DISK_LAST_SAMPLE(
       "etcd_probe_disk_last_sample_timestamp_seconds",
       GAUGE,
-      "When the probe's last sample began, seconds since the epoch."),
+      "Unix time at which the last disk sample started."),
   DISK_UNDER_WAY(
       "etcd_probe_disk_sample_under_way_seconds",
       GAUGE,
-      "How long the sample under way has taken so far, seconds; 0 if none is."),
+      "How long the disk sample in progress has taken so far, or 0 if there is none."),
   VOLUME_SIZE(
       "etcd_probe_volume_size_bytes",
       GAUGE,
-      "Size of a volume with etcd's files, bytes. The volume of probe-dir has no volume label. Any"
+      "Size of a volume with etcd's files. The volume of probe-dir has no volume label. Any"
           + " other is data or wal.",
       "volume"),
   VOLUME_FREE(
       "etcd_probe_volume_free_bytes",
       GAUGE,
-      "Free on it for an unprivileged user, bytes.",
+      "Space on the volume that is available to an unprivileged user.",
       "volume"),
   VOLUME_FREE_INODES(
       "etcd_probe_volume_free_inodes",
       GAUGE,
-      "Free inodes of it; absent where the file system counts none.",
+      "Free inodes on the volume. Absent if the file system does not count them.",
       "volume"),
-  VOLUME_READ_ONLY("etcd_probe_volume_read_only", GAUGE, "1 if it is read-only, else 0.", "volume"),
+  VOLUME_READ_ONLY(
+      "etcd_probe_volume_read_only", GAUGE, "1 if the volume is read-only, otherwise 0.", "volume"),
   HOST_PRESSURE(
       "etcd_probe_host_pressure_seconds_total",
       COUNTER,
-      "Time in which some task of the machine waited for the resource, seconds (/proc/pressure,"
-          + " some).",
+      "Time in which some task on the machine waited for the resource (/proc/pressure).",
       "resource"),
-  HOST_STEAL(
-      "etcd_probe_host_steal_seconds_total",
-      COUNTER,
-      "Steal time of all processors together, seconds."),
+  HOST_STEAL("etcd_probe_host_steal_seconds_total", COUNTER, "Steal time, summed over all CPUs."),
   DEVICE_FLUSHES(
       "etcd_probe_device_flushes_total",
       COUNTER,
@@ -96,25 +97,28 @@ public enum MetricCatalog {
   DEVICE_FLUSH_SECONDS(
       "etcd_probe_device_flush_seconds_total",
       COUNTER,
-      "Time of these flushes, summed, seconds.",
+      "Total time of the device's cache flushes.",
       "device"),
   DEVICE_WRITES(
-      "etcd_probe_device_writes_total", COUNTER, "Completed writes of the device.", "device"),
+      "etcd_probe_device_writes_total",
+      COUNTER,
+      "Completed writes of the volume's device.",
+      "device"),
   DEVICE_WRITE_SECONDS(
       "etcd_probe_device_write_seconds_total",
       COUNTER,
-      "Time of these writes, summed, seconds.",
+      "Total time of the device's writes.",
       "device"),
   DEVICE_BUSY_SECONDS(
       "etcd_probe_device_busy_seconds_total",
       COUNTER,
-      "Time with input or output under way at the device, seconds.",
+      "Time in which the device had I/O in progress.",
       "device"),
   PEER_ROUND_TRIP(
       "etcd_probe_peer_round_trip_seconds",
       GAUGE,
-      "The kernel's smoothed round trip to a peer of the local member, seconds: the smallest of"
-          + " their connections.",
+      "The kernel's smoothed round trip time from the local member to a peer, on their"
+          + " fastest connection.",
       "peer"),
   PEER_SENT_SEGMENTS(
       "etcd_probe_peer_sent_segments_total",
@@ -125,43 +129,41 @@ public enum MetricCatalog {
   PEER_RESENT_SEGMENTS(
       "etcd_probe_peer_resent_segments_total",
       COUNTER,
-      "Retransmissions among them, without those that arrived as duplicates.",
+      "TCP segments retransmitted to a peer, except those that arrived as duplicates.",
       "peer"),
   PEER_QUEUED(
       "etcd_probe_peer_queued_bytes",
       GAUGE,
-      "Written by the local member and not acknowledged by the peer's host, bytes.",
+      "Bytes that the local member wrote and the peer's host has not acknowledged.",
       "peer"),
   PEER_SILENT(
       "etcd_probe_peer_silent_seconds",
       GAUGE,
-      "Time since the last data from the peer over any connection, seconds.",
+      "Time since data last arrived from the peer on any connection.",
       "peer"),
   PEER_SILENCES(
       "etcd_probe_peer_silences_total",
       COUNTER,
-      "Periods without data from the peer longer than two heartbeat intervals or the election"
-          + " timeout, sampled each second or two while one of the two leads.",
+      "Periods without data from the peer that were longer than two heartbeat intervals, or"
+          + " than the election timeout. Sampled every 1 to 2s while one of the two members is the"
+          + " leader.",
       "peer",
       "longer_than"),
   PEER_PATH_MTU(
-      "etcd_probe_peer_path_mtu_bytes",
-      GAUGE,
-      "MTU of the path to the peer as known to the kernel, bytes.",
-      "peer"),
+      "etcd_probe_peer_path_mtu_bytes", GAUGE, "The kernel's path MTU to the peer.", "peer"),
   FINDING_SEVERITY(
       "etcd_probe_finding_severity",
       GAUGE,
-      "Severity of the findings: 0 none, 1 info, 2 warning, 3 critical; each known member"
-          + " and the whole (cluster) with each cause.",
+      "Severity of the finding for a member, or for cluster, and a cause: 0 none, 1 info, 2"
+          + " warning, 3 critical.",
       "member",
       "cause"),
   FINDING_CONTRIBUTOR(
       "etcd_probe_finding_contributor_ratio",
       GAUGE,
-      "Part of all use, 0 to 1, by each of up to three that used the disk, the processors or the"
-          + " memory of the local member's machine more than before while a finding lasts. place is"
-          + " the pod, the container or the systemd unit.",
+      "Share (0 to 1) of the disk, CPU or memory used by a process that increased its use"
+          + " during a finding. At most three processes per finding. The place is its pod,"
+          + " container or systemd unit.",
       "member",
       "cause",
       "process",
@@ -169,34 +171,37 @@ public enum MetricCatalog {
   STATUS(
       "etcd_probe_status",
       GAUGE,
-      "1 for the status of the cluster, else 0; unknown: no member answers, or none over gRPC.",
+      "1 for the cluster's current status, otherwise 0. The status is unknown if no member"
+          + " responds, or if test requests fail without a finding.",
       "status"),
   REDUCED_POLLING(
       "etcd_probe_reduced_polling",
       GAUGE,
-      "1 while polling is reduced because nothing was unusual for 30s, else 0."),
+      "1 while polling is reduced because nothing was unusual for 30s, otherwise 0."),
   LAST_JUDGEMENT(
       "etcd_probe_last_judgement_timestamp_seconds",
       GAUGE,
-      "Time of the latest report on the cluster, seconds since the epoch; every second or other"
-          + " second."),
+      "Unix time of the latest report on the cluster. There is one every 1 to 2s."),
   MEMBER_REACHABLE(
       "etcd_probe_member_reachable",
       GAUGE,
-      "1 if any source of the member answered lately, else 0.",
+      "1 if the member responded recently, otherwise 0.",
       "member"),
   MEMBER_IS_LEADER(
-      "etcd_probe_member_is_leader", GAUGE, "1 if the member leads the cluster, else 0.", "member"),
+      "etcd_probe_member_is_leader",
+      GAUGE,
+      "1 if the member is the leader, otherwise 0.",
+      "member"),
   MEMBER_LATENCY(
       "etcd_probe_member_latency_seconds",
       GAUGE,
-      "Latest latency through the member, seconds; fsync-p99 is its WAL's own.",
+      "Latency of the latest test request through the member. fsync-p99 is from etcd's WAL"
+          + " histogram.",
       "member",
       "operation"),
   MEMBER_DATABASE(
-      "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database, bytes.", "member"),
-  MEMBER_QUOTA(
-      "etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database, bytes.", "member"),
+      "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database.", "member"),
+  MEMBER_QUOTA("etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database.", "member"),
   CERTIFICATE_EXPIRY(
       "etcd_probe_certificate_expiry_timestamp_seconds",
       GAUGE,
@@ -221,25 +226,25 @@ public enum MetricCatalog {
   MEMBER_UNWATCHED(
       "etcd_probe_member_unwatched",
       GAUGE,
-      "1 for each member that is not watched, with the reason: never-started, no-address,"
+      "1 for each member that is not monitored, with the reason: never-started, no-address,"
           + " misleading-address, not-given, proxy, other-cluster or left.",
       "member",
       "reason"),
   CLUSTER_LABELS(
       "etcd_probe_cluster_labels",
       GAUGE,
-      "Always 1, with the cluster's labels from the list of clusters: region is label_region"
-          + " here."),
+      "Always 1. Has the cluster's labels from the fleet file, so region becomes"
+          + " label_region."),
   CLUSTER_SIZE(
       "etcd_probe_cluster_size",
       GAUGE,
-      "Voting members of the cluster, those never started included; absent if unknown."),
-  CLUSTER_LEARNERS("etcd_probe_cluster_learners", GAUGE, "Members of the cluster without a vote."),
-  CLUSTER_QUORUM("etcd_probe_cluster_quorum", GAUGE, "Voting members that are needed."),
+      "Voting members, including those that never started. Absent if unknown."),
+  CLUSTER_LEARNERS("etcd_probe_cluster_learners", GAUGE, "Members that do not vote."),
+  CLUSTER_QUORUM("etcd_probe_cluster_quorum", GAUGE, "Voting members needed for a quorum."),
   CLUSTER_LEADER_CHANGES(
       "etcd_probe_cluster_leader_changes_total",
       COUNTER,
-      "Changes of the leader since the watch began."),
+      "Leader changes since etcd-probe started."),
   CLUSTER_LEADER_MOVES(
       "etcd_probe_cluster_leader_moves_total",
       COUNTER,
@@ -251,42 +256,45 @@ public enum MetricCatalog {
   HEARTBEAT_INTERVAL(
       "etcd_probe_heartbeat_interval_seconds",
       GAUGE,
-      "Heartbeat interval H of the rules, seconds."),
+      "The heartbeat interval that the checks use."),
   ELECTION_TIMEOUT(
-      "etcd_probe_election_timeout_seconds", GAUGE, "Election timeout E*H of the rules, seconds."),
+      "etcd_probe_election_timeout_seconds", GAUGE, "The election timeout that the checks use."),
   TIMING_ASSUMED(
       "etcd_probe_timing_assumed",
       GAUGE,
-      "1 if these two are etcd's defaults because the member's timing is unknown, else 0."),
+      "1 if the member's heartbeat interval and election timeout are unknown and etcd's"
+          + " defaults are used, otherwise 0."),
   SELF_LONGEST_DELAY(
       "etcd_probe_self_longest_delay_seconds",
       GAUGE,
-      "Longest wake-up delay of a sleeping thread in the last 15s, seconds: a pause of etcd-probe"
-          + " or its machine."),
+      "Longest wake-up delay of a sleeping thread in the last 15s. It shows a pause of"
+          + " etcd-probe or of its machine."),
   SELF_GC_SECONDS(
       "etcd_probe_self_gc_seconds_total",
       COUNTER,
-      "Time of etcd-probe's garbage collections, seconds."),
+      "Time that etcd-probe spent in garbage collection."),
   SELF_GC_COLLECTIONS(
       "etcd_probe_self_gc_collections_total", COUNTER, "Garbage collections of etcd-probe."),
   SELF_DROPPED_EVENTS(
-      "etcd_probe_self_dropped_events_total",
-      COUNTER,
-      "Events that could not be written to their sink."),
+      "etcd_probe_self_dropped_events_total", COUNTER, "Events that could not be written."),
   SELF_ANONYMOUS_MEMORY(
-      "etcd_probe_self_anonymous_memory_bytes",
-      GAUGE,
-      "Anonymous resident memory of etcd-probe, bytes."),
+      "etcd_probe_self_anonymous_memory_bytes", GAUGE, "Anonymous resident memory of etcd-probe."),
   SELF_THREADS("etcd_probe_self_threads", GAUGE, "Threads of etcd-probe."),
-  PROCESS_CPU(
-      "process_cpu_seconds_total", COUNTER, "Processor time that etcd-probe used, seconds."),
-  PROCESS_RESIDENT("process_resident_memory_bytes", GAUGE, "Resident memory of etcd-probe, bytes."),
+  PROCESS_CPU("process_cpu_seconds_total", COUNTER, "CPU time used by etcd-probe."),
+  PROCESS_RESIDENT("process_resident_memory_bytes", GAUGE, "Resident memory of etcd-probe."),
   PROCESS_DESCRIPTORS("process_open_fds", GAUGE, "Open file descriptors of etcd-probe."),
-  PROCESS_START(
-      "process_start_time_seconds", GAUGE, "When etcd-probe started, seconds since the epoch."),
-  BUILD_INFO("etcd_probe_build_info", GAUGE, "1; which etcd-probe this is.", "version", "revision"),
+  PROCESS_START("process_start_time_seconds", GAUGE, "Unix time at which etcd-probe started."),
+  BUILD_INFO(
+      "etcd_probe_build_info",
+      GAUGE,
+      "Always 1. Has etcd-probe's version and revision.",
+      "version",
+      "revision"),
   LOCAL_MEMBER_INFO(
-      "etcd_probe_local_member_info", GAUGE, "1; the local member of this etcd-probe.", "member");
+      "etcd_probe_local_member_info",
+      GAUGE,
+      "Always 1. Has the name of the member on this node.",
+      "member");
 
   private static final String TOTAL = "_total";
 
