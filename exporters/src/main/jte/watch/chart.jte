@@ -11,7 +11,4 @@
     @endfor
   </figcaption>
   @template.common.plot(chart.plot(), id)
-  @if(chart.hasFailures())
-    <p class="under">Thick bars at the top mark failed requests.</p>
-  @endif
 </figure>

@@ -5,7 +5,10 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 
-/** The view model of one member in {@code watch/members.jte}. */
+/**
+ * The view model of one member in {@code watch/members.jte}. A member that does not respond shows
+ * no values, because its last ones are out of date.
+ */
 public record MemberRow(MemberReport member, WatchReport report) {
 
   /** Returns the style of the member's own status. */
@@ -25,6 +28,9 @@ public record MemberRow(MemberReport member, WatchReport report) {
 
   /** Formats the latency of a source, such as {@code put}, or says that its request failed. */
   public String latency(String source) {
+    if (!member.reachable()) {
+      return Formats.UNKNOWN;
+    }
     return failed(source) ? "failed" : Formats.latency(member.latency().get(source));
   }
 
@@ -38,12 +44,14 @@ public record MemberRow(MemberReport member, WatchReport report) {
 
   /** Formats the size of the database. */
   public String databaseSize() {
-    return member.dbBytes() == 0 ? Formats.UNKNOWN : Quantity.bytes(member.dbBytes());
+    return !member.reachable() || member.dbBytes() == 0
+        ? Formats.UNKNOWN
+        : Quantity.bytes(member.dbBytes());
   }
 
   /** Returns whether both the size and the quota of the database are known. */
   public boolean quotaKnown() {
-    return member.dbBytes() != 0 && member.quotaBytes() > 0;
+    return member.reachable() && member.dbBytes() != 0 && member.quotaBytes() > 0;
   }
 
   /** Returns the database's size as a fraction of its quota. */

@@ -22,6 +22,7 @@ public final class TimeChart {
   private static final int TOP = 8;
   private static final int BOTTOM = 140;
   private static final int AXIS = 20;
+  private static final int FAILURE_ROW = 5;
 
   /** The number of member colors in the style sheet. */
   private static final int COLORS = 7;
@@ -36,12 +37,16 @@ public final class TimeChart {
           Duration.ofMinutes(1),
           Duration.ofMinutes(2),
           Duration.ofMinutes(4),
+          Duration.ofMinutes(6),
           ClusterHistory.LATENCY_SPAN);
 
   private final String subject;
   private final List<LatencySeries> series;
   private final boolean marksFailures;
   private final Duration span;
+
+  /** Where the latency axis ends. The rows of failed requests are above it. */
+  private final int top;
 
   /** The ends of the latency axis, as powers of ten in nanoseconds. */
   private final int low;
@@ -54,6 +59,10 @@ public final class TimeChart {
     this.series = series;
     this.marksFailures = marksFailures;
     this.span = span;
+    top =
+        marksFailures && points(series).anyMatch(Point::failed)
+            ? TOP + 12 + FAILURE_ROW * Math.min(COLORS, series.size())
+            : TOP;
     // The axis always covers 1ms to 100ms, so that the jitter of a healthy cluster looks small.
     DoubleSummaryStatistics range = latencies(series);
     low = (int) Math.floor(Math.log10(Math.clamp(range.getMin(), 1e4, 1e6)));
@@ -106,11 +115,6 @@ public final class TimeChart {
     return "member" + index % COLORS;
   }
 
-  /** Returns whether the chart marks any failed request. */
-  public boolean hasFailures() {
-    return marksFailures && points(series).anyMatch(Point::failed);
-  }
-
   /** Draws the chart. */
   public Plot plot() {
     Plot plot = new Plot(subject, description(), BOTTOM + AXIS);
@@ -119,6 +123,9 @@ public final class TimeChart {
       double nanos = Math.pow(10, power);
       plot.across("grid", y(nanos));
       plot.text("tick", new Spot(0, y(nanos) + 4), Anchor.END, LatencyText.of(nanos));
+    }
+    if (top > TOP) {
+      plot.text("name critical", new Spot(0, TOP + 4), Anchor.END, "failed");
     }
     plot.across("base", BOTTOM);
     plot.text("tick", new Spot(0, BOTTOM + 16), Anchor.START, ago(span));
@@ -162,7 +169,7 @@ public final class TimeChart {
 
   /** Draws a bar at the top for each run of failed requests. Each member has its own row. */
   private void markFailures(Plot plot, List<Point> points, int index) {
-    int y = TOP + 5 * (index % COLORS);
+    int y = TOP - FAILURE_ROW + FAILURE_ROW * (index % COLORS);
     int first = 0;
     for (int i = 0; i < points.size(); i++) {
       if (!points.get(i).failed()) {
@@ -195,6 +202,6 @@ public final class TimeChart {
   }
 
   private double y(double nanos) {
-    return BOTTOM - Math.clamp((Math.log10(nanos) - low) / (high - low), 0, 1) * (BOTTOM - TOP);
+    return BOTTOM - Math.clamp((Math.log10(nanos) - low) / (high - low), 0, 1) * (BOTTOM - top);
   }
 }

@@ -2,8 +2,10 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The view model of {@code watch/banner.jte}: what is wrong with a cluster, and what to do. */
@@ -25,19 +27,20 @@ public record Verdict(WatchReport report) {
         .orElse(null);
   }
 
-  /** Returns the first few of the other findings. */
+  /** Returns the first few of the other warnings and critical findings. */
   public List<FindingCard> others() {
-    Finding lead = Headline.of(report).finding().orElse(null);
-    return report.findings().stream()
-        .filter(finding -> !finding.equals(lead))
-        .limit(NAMED)
-        .map(finding -> new FindingCard(finding, report.time()))
-        .toList();
+    return rest().limit(NAMED).map(finding -> new FindingCard(finding, report.time())).toList();
   }
 
-  /** Counts the findings that the banner does not name. */
-  public int omitted() {
-    return report.findings().size() - others().size() - (lead() == null ? 0 : 1);
+  /** Counts the warnings and critical findings that the banner does not name. */
+  public long omitted() {
+    return rest().skip(NAMED).count();
+  }
+
+  private Stream<Finding> rest() {
+    Finding lead = Headline.of(report).finding().orElse(null);
+    return report.findings().stream()
+        .filter(finding -> finding.severity() != Severity.INFO && !finding.equals(lead));
   }
 
   /** Returns the first error of a request, which explains an unknown status. May be empty. */
