@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -185,8 +184,8 @@ final class FleetSidecar implements AutoCloseable {
 
   private ClusterHistory history(String name) {
     ClusterHistory ofListed = fleet.history(name);
-    return Objects.requireNonNullElseGet(
-        ofListed == null ? targets.history(name) : ofListed, ClusterHistory::new);
+    ClusterHistory found = ofListed == null ? targets.history(name) : ofListed;
+    return found == null ? new ClusterHistory() : found;
   }
 
   private void follow(FleetPlan now) {
