@@ -3,7 +3,7 @@
 @import io.etcdprobe.export.html.MemberRow
 @import io.etcdprobe.export.html.RatioBar
 @import io.etcdprobe.export.text.Quantity
-@import io.etcdprobe.export.text.watch.ReachabilityText
+@import io.etcdprobe.export.text.watch.AssumedTimingText
 
 @param WatchReport report
 !{var cluster = report.cluster();}
@@ -22,8 +22,8 @@
       <div><dt>Cluster ID</dt><dd><bdi>${cluster.id()}</bdi></dd></div>
     @endif
   </dl>
-  @if(!ReachabilityText.assumption(report).isEmpty())
-    <p class="muted">${ReachabilityText.assumption(report)}.</p>
+  @if(!AssumedTimingText.of(report).isEmpty())
+    <p class="muted">${AssumedTimingText.of(report)}.</p>
   @endif
   <%-- On a narrow screen, each row becomes a card, and data-title labels its cells. --%>
   <table class="members">

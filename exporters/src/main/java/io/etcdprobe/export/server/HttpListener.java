@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.html.RecordingPage;
 import io.etcdprobe.export.prometheus.FleetMetrics;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
@@ -110,6 +111,18 @@ public final class HttpListener implements AutoCloseable {
         WebConfigReloader.of(options.webConfig()),
         new FleetPages(metrics, latest, heatmaps, histories, judge),
         limits());
+  }
+
+  /**
+   * Starts to listen, with the status page of a replayed trace.
+   *
+   * @param latest the current page, or null before the first; called for each request
+   * @throws ListenException if the address cannot be used
+   */
+  public static HttpListener start(ListenOptions options, Supplier<@Nullable RecordingPage> latest)
+      throws ListenException {
+    return start(
+        options, WebConfigReloader.of(options.webConfig()), new RecordingPages(latest), limits());
   }
 
   static ServerLimits limits() {

@@ -8,6 +8,7 @@ enum Key {
   NONE,
   QUIT,
   DETAILS,
+  REDRAW,
   UP,
   DOWN,
   PAGE_UP,
@@ -15,6 +16,7 @@ enum Key {
   TOP,
   BOTTOM;
 
+  private static final int CONTROL_L = 0x0c;
   private static final int ESCAPE = 0x1b;
   private static final long SEQUENCE_MILLIS = 50;
   private static final int LONGEST_SEQUENCE = 16;
@@ -24,6 +26,7 @@ enum Key {
     return switch (in.read(timeoutMillis)) {
       case 'q', 'Q', NonBlockingReader.EOF -> QUIT;
       case 'v' -> DETAILS;
+      case CONTROL_L -> REDRAW;
       case 'k' -> UP;
       case 'j' -> DOWN;
       case 'b' -> PAGE_UP;

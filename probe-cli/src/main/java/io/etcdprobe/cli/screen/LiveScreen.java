@@ -126,6 +126,7 @@ public final class LiveScreen implements AutoCloseable {
       case TOP -> viewport.scrollLines(Integer.MIN_VALUE);
       case BOTTOM -> viewport.scrollLines(Integer.MAX_VALUE);
       case DETAILS -> verbose = !verbose;
+      case REDRAW -> display.clear();
       case NONE, QUIT -> {}
     }
     if (key != Key.NONE || !currentSize().equals(size)) {

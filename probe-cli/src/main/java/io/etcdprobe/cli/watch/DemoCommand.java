@@ -7,15 +7,24 @@ import io.etcdprobe.cli.common.Format;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.settings.ListenAddress;
+import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.export.html.RecordingPage;
 import io.etcdprobe.export.log.WatchRecord;
+import io.etcdprobe.export.server.HttpListener;
+import io.etcdprobe.export.server.ListenException;
+import io.etcdprobe.export.server.ListenOptions;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code etcd-probe demo}: replays a recorded incident, so that no cluster is needed. */
 @Command(
@@ -29,7 +38,11 @@ import picocli.CommandLine.Mixin;
     exitCodeList = {"0:OK: the recording was played", "3:UNKNOWN: a usage error"})
 @CommandHelp(
     task = CommandHelp.Task.DIAGNOSE,
-    examples = {"etcd-probe demo # on the live screen", "etcd-probe demo | cat # as log lines"})
+    examples = {
+      "etcd-probe demo # on the live screen",
+      "etcd-probe demo --listen 127.0.0.1:9579 # on the status page"
+    },
+    options = "--listen")
 public final class DemoCommand extends ProbeCommand {
 
   private static final String RECORDING =
@@ -45,15 +58,26 @@ public final class DemoCommand extends ProbeCommand {
           () -> Objects.requireNonNull(DemoCommand.class.getResourceAsStream("demo.trace.xz")),
           Duration.ofSeconds(12));
 
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description = "show the recording on the status page at this address, until Ctrl-C")
+  private @Nullable String listen;
+
   @Mixin private final Display display = new Display();
 
   private final CountDownLatch stop = new CountDownLatch(1);
+  private volatile @Nullable RecordingPage latest;
 
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
     StopSignals.handle(stop::countDown, () -> {});
-    print();
+    if (listen == null) {
+      print();
+    } else {
+      serve(ListenAddress.parse(listen));
+    }
     Page page = new Page(System.out, display.style());
     page.blank();
     page.text("That was a recording. To try your own cluster, run these on an etcd node:");
@@ -80,6 +104,33 @@ public final class DemoCommand extends ProbeCommand {
             }
           },
           stop);
+    }
+  }
+
+  /** Plays the trace on the status page again and again, so that nobody opens the page too late. */
+  private void serve(ListenAddress address)
+      throws InterruptedException, ProbeException, UsageException {
+    try (HttpListener listener =
+        HttpListener.start(new ListenOptions(address.host(), address.port(), null), () -> latest)) {
+      String host = address.host().isEmpty() ? "localhost" : address.host();
+      System.out.println("RECORDING " + RECORDING);
+      System.out.println(
+          "Open http://"
+              + new ListenAddress(host, listener.address().getPort())
+              + "/ in a browser. Press Ctrl-C to stop.");
+      while (stop.getCount() > 0) {
+        ClusterHistory history = new ClusterHistory();
+        TRACE.run(
+            true,
+            step -> {
+              history.add(step.evaluation().facts().window(), step.report().status());
+              latest =
+                  new RecordingPage(RECORDING + " It repeats every 45s.", step.report(), history);
+            },
+            stop);
+      }
+    } catch (ListenException refused) {
+      throw new UsageException("--listen: " + refused.getMessage());
     }
   }
 }

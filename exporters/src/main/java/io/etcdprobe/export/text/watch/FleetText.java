@@ -105,23 +105,25 @@ public record FleetText(FleetReport report) implements View {
     Style style = page.style();
     WatchReport latest = cluster.report();
     String status = cluster.status().name();
-    int room = style.width() - nameWidth - STATUS_WIDTH - UP_WIDTH - 3 * GAP.length();
-    String problem = problem(cluster);
-    page.raw(
+    String cells =
         String.join(
-                GAP,
-                TextWidth.padded(name(cluster, style), nameWidth),
-                style.status(cluster.status(), status) + " ".repeat(STATUS_WIDTH - status.length()),
-                TextWidth.padded(
-                    latest == null ? "-" : latest.answering() + "/" + latest.known(), UP_WIDTH),
-                style.plain(TextWidth.cut(style.plain(Page.printable(problem)), room)))
-            .stripTrailing());
-    if (style.verbose()) {
-      lead(cluster).ifPresent(finding -> page.indented(GAP.length(), finding.text()));
+            GAP,
+            TextWidth.padded(name(cluster, style), nameWidth),
+            style.status(cluster.status(), status) + " ".repeat(STATUS_WIDTH - status.length()),
+            TextWidth.padded(
+                latest == null ? "-" : latest.answering() + "/" + latest.known(), UP_WIDTH));
+    int width = nameWidth + STATUS_WIDTH + UP_WIDTH + 2 * GAP.length();
+    String problem = problem(cluster);
+    // A configuration error is never cut, because the user has to fix it.
+    boolean onlyTrouble = !problem.isEmpty() && problem.equals(cluster.trouble());
+    if (onlyTrouble || (style.verbose() && !problem.isEmpty())) {
+      page.beside(cells, width, GAP.length(), problem);
+    } else {
+      String cut =
+          TextWidth.cut(style.plain(Page.printable(problem)), style.width() - width - GAP.length());
+      page.raw((cells + GAP + style.plain(cut)).stripTrailing());
     }
-    // The user has to fix this, so it is never cut.
-    if (!cluster.trouble().isEmpty()
-        && (!problem.equals(cluster.trouble()) || TextWidth.of(problem) > room)) {
+    if (!onlyTrouble && !cluster.trouble().isEmpty()) {
       page.indented(GAP.length(), cluster.trouble());
     }
   }

@@ -138,7 +138,7 @@ public final class WatchText {
   }
 
   /** Returns a phrase such as "1 leader change" or "no election and 2 planned leader moves". */
-  public static String leaderChanges(WatchReport.Cluster cluster) {
+  private static String leaderChanges(WatchReport.Cluster cluster) {
     long moves = cluster.leaderMoves();
     long others = cluster.leaderChanges() - moves;
     if (moves == 0) {
@@ -152,11 +152,16 @@ public final class WatchText {
   }
 
   private void body(boolean allInFull) {
-    for (int i = 0; i < problems.size(); i++) {
-      finding(problems.get(i), allInFull || i == 0);
+    int inFull = allInFull ? problems.size() : Math.min(1, problems.size());
+    problems.subList(0, inFull).forEach(this::finding);
+    if (inFull < problems.size()) {
+      page.blank();
+    }
+    for (Finding other : problems.subList(inFull, problems.size())) {
+      labeled("Also", Headline.title(other) + " - " + other.text());
     }
     if (style.verbose()) {
-      notices().forEach(finding -> finding(finding, true));
+      notices().forEach(this::finding);
     }
     List<String> notes = notes();
     if (!notes.isEmpty()) {
@@ -174,17 +179,15 @@ public final class WatchText {
         .toList();
   }
 
-  private void finding(Finding finding, boolean inFull) {
+  private void finding(Finding finding) {
     String word = finding.severity().name();
     String age = LatencyText.span(Duration.between(finding.since(), report.time()));
     String title = Headline.title(finding) + " (began " + age + " ago)";
     page.blank();
     rule(style.severity(finding.severity(), word) + " ", word.length() + 1, title);
     labeled("Detail", finding.text());
-    if (inFull) {
-      page.footer("Impact", finding.impact());
-      page.footer("Next", finding.advice());
-    }
+    page.footer("Impact", finding.impact());
+    page.footer("Next", finding.advice());
   }
 
   /** Writes a title inside a horizontal line. */
@@ -219,7 +222,7 @@ public final class WatchText {
     notes.addAll(gaps(report));
     if (!notices().isEmpty() && !style.verbose()) {
       notes.add(
-          "No action needed now: "
+          "Minor findings: "
               + notices().stream().map(Headline::title).collect(Collectors.joining("; "))
               + ".");
     }
@@ -257,7 +260,7 @@ public final class WatchText {
     }
     withoutDisk.forEach((why, names) ->
         gaps.add("No disk metrics from " + String.join(", ", names) + ": " + why + "."));
-    String assumption = ReachabilityText.assumption(report);
+    String assumption = AssumedTimingText.of(report);
     if (!assumption.isEmpty()) {
       gaps.add(assumption + ".");
     }
