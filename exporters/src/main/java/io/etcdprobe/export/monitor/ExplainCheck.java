@@ -3,7 +3,6 @@ package io.etcdprobe.export.monitor;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Blame;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import java.util.List;
@@ -20,15 +19,8 @@ final class ExplainCheck {
           case UNKNOWN, QUIET, OPEN -> IncidentSummary.of(explanation);
           case EXPLAINED -> blame(explanation.blames().getFirst(), incidents.size());
         };
-    WatchStatus status =
-        switch (explanation.status()) {
-          case UNKNOWN, OPEN -> WatchStatus.UNKNOWN;
-          case QUIET -> WatchStatus.OK;
-          case EXPLAINED ->
-              explanation.leadershipAtStake() ? WatchStatus.CRITICAL : WatchStatus.WARNING;
-        };
     return new CheckResult(
-        status,
+        IncidentSummary.status(explanation),
         text,
         text,
         List.of(

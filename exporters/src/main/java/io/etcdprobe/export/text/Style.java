@@ -1,7 +1,6 @@
 package io.etcdprobe.export.text;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchStatus;
 
@@ -52,16 +51,6 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
           case OK -> "32";
           case WARNING, UNKNOWN -> "33";
           case CRITICAL -> "31";
-        },
-        text);
-  }
-
-  public String explained(Explanation.Status status, String text) {
-    return paint(
-        switch (status) {
-          case QUIET -> "32";
-          case OPEN, UNKNOWN -> "33";
-          case EXPLAINED -> "31";
         },
         text);
   }

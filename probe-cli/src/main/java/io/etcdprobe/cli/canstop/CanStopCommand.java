@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.canstop;
 
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -72,7 +73,8 @@ public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private static final Set<String> OF_FLEETS = Set.of("--fleet", "--purpose", "--format");
+  private static final Set<String> OF_FLEETS =
+      Set.of("--fleet", "--purpose", "--format", "--verbose", "--no-color");
 
   private static final Set<String> OF_SIDECARS =
       Stream.concat(
@@ -134,6 +136,7 @@ public final class CanStopCommand extends ProbeCommand {
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
+  @Mixin private final Display display = new Display();
   @Spec private CommandSpec command;
 
   private final CountDownLatch stop = new CountDownLatch(1);
@@ -244,13 +247,13 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   private int print(StopAnswer answer) throws IOException, ProbeException {
-    print(List.of(answer), StopText.full(answer));
+    print(List.of(answer), StopText.full(answer, display.style()));
     return ExitStatus.of(answer.verdict());
   }
 
   /** Prints a table, and returns the status of the worst answer in it. */
   private int list(List<StopAnswer> answers) throws IOException, ProbeException {
-    print(answers, StopText.table(answers));
+    print(answers, StopText.table(answers, display.style()));
     return ExitStatus.of(
         answers.stream()
             .map(StopAnswer::verdict)

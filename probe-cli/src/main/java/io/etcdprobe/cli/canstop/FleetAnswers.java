@@ -60,7 +60,7 @@ final class FleetAnswers {
                     time,
                     "-",
                     purpose,
-                    cluster.trouble().isEmpty() ? "no member answers" : cluster.trouble()))
+                    cluster.trouble().isEmpty() ? "no member is responding" : cluster.trouble()))
             : answers;
     return known.stream()
         .map(answer -> answer.of(cluster.name()))

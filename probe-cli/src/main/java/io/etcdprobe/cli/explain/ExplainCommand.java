@@ -1,11 +1,12 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.cli.common.Screen;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.OutputFile;
 import io.etcdprobe.cli.common.ProbeCommand;
-import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.TimingOptions;
@@ -100,8 +101,7 @@ public final class ExplainCommand extends ProbeCommand {
       description = "also save the result as JSON in a new file")
   private @Nullable Path output;
 
-  @Option(names = "--no-color", description = "no colours (as with NO_COLOR set)")
-  private boolean noColor;
+  @Mixin private final Display display = new Display();
 
   @Override
   public Integer call() throws Exception {

@@ -43,7 +43,7 @@ class ApiServersIT {
 
       Result only = ProbeProcess.inside("can-stop", "m2", endpoints);
       assertThat(only.status()).isEqualTo(2);
-      assertThat(only.out())
+      assertThat(only.text())
           .startsWith("no: m2: its node runs the only live Kubernetes API server");
     }
   }

@@ -62,7 +62,7 @@ class CanStopIT {
     boolean leads = cluster.member(0).ctl("endpoint", "status").contains(", true, false, ");
     assertThat(first.at("/verdict").asText()).as("%s", first).isEqualTo("yes");
     assertThat(first.at("/reasons/0/text").asText())
-        .isEqualTo("2 of 3 voting members remain, and 2 are needed");
+        .isEqualTo("2 of 3 voters remain (quorum is 2)");
     assertThat(first.at("/reasons/1/text").asText().equals("it is the leader")).isEqualTo(leads);
     assertThat(first.at("/successor").asText()).matches(leads ? "m[23]" : "null");
   }
@@ -78,7 +78,7 @@ class CanStopIT {
 
     assertThat(first.status()).as(first.out()).isZero();
     assertThat(second.status()).isEqualTo(2);
-    assertThat(second.out()).startsWith("no: m2: first has a hold for stopping m1 until 20");
+    assertThat(second.text()).startsWith("no: m2: first has a hold for stopping m1 until 20");
     assertThat(refused.status()).isEqualTo(2);
     assertThat(released.out()).isEqualTo("released the hold for m1\n");
   }
@@ -91,9 +91,8 @@ class CanStopIT {
       Result down = ask(cluster, "m2");
       assertThat(down.status()).isEqualTo(2);
       assertThat(down.out())
-          .isEqualTo(
-              "no: m2: 1 of 3 voting members would remain, and 2 are needed: m3 is not"
-                  + " responding\n");
+          .startsWith(
+              "no: m2: 1 of 3 voters would remain (quorum is 2), because m3 is not responding\n");
 
       ProbeProcess waits =
           ProbeProcess.start(
@@ -113,7 +112,7 @@ class CanStopIT {
 
       Result second = ask(cluster, "m1", "--hold=5m", "--holder=second");
       assertThat(second.status()).isEqualTo(2);
-      assertThat(second.out()).contains("first has a hold for stopping m2 until 20");
+      assertThat(second.text()).contains("first has a hold for stopping m2 until 20");
       assertThat(ask(cluster, "m2", "--hold=5m", "--holder=first").status()).isZero();
       assertThat(ask(cluster, "--release", "--holder=first").out())
           .isEqualTo("released the hold for m2\n");
@@ -147,10 +146,10 @@ class CanStopIT {
       Result result = ask(cluster, "m2");
 
       assertThat(result.status()).isEqualTo(2);
-      assertThat(result.out()).contains("the peer certificate of m2 expired at 2021-01-01");
+      assertThat(result.text()).contains("the peer certificate of m2 expired at 2021-01-01");
       Result watched = ProbeProcess.inside("check", "--endpoints=" + cluster.member(0).endpoint());
       assertThat(watched.status()).isEqualTo(2);
-      assertThat(watched.out()).contains("m2: certificate needs renewal");
+      assertThat(watched.text()).contains("m2: certificate needs renewal");
     }
   }
 
@@ -174,9 +173,9 @@ class CanStopIT {
                 from -> Relay.Fate.PASSES)) {
       for (String member : List.of("m1", "m2", "m3")) {
         Result result = ProbeProcess.inside("can-stop", member, "--endpoints=" + balancer);
-        assertThat(result.out()).startsWith("yes: " + member + ": 2 of 3 voting members remain");
+        assertThat(result.text()).startsWith("yes: " + member + ": 2 of 3 voters remain");
       }
-      assertThat(ProbeProcess.inside("check", "-v", "--endpoints=" + balancer).out())
+      assertThat(ProbeProcess.inside("check", "-v", "--endpoints=" + balancer).text())
           .contains("m1", "m2", "m3");
     }
   }
@@ -214,7 +213,7 @@ class CanStopIT {
 
       assertThat(held.status()).as(held.out()).isZero();
       assertThat(narrow.status()).isEqualTo(3);
-      assertThat(narrow.out()).contains("etcd-probe/hold could not be read: permission denied");
+      assertThat(narrow.text()).contains("etcd-probe/hold could not be read: permission denied");
       assertThat(notReleased.status()).isEqualTo(3);
       assertThat(released.out()).isEqualTo("released the hold for m2\n");
     }
@@ -235,9 +234,9 @@ class CanStopIT {
       Result other = ask(cluster, "m2");
       Result defrag = ask(cluster, "m2", "--purpose=defrag", "--hold=5m");
 
-      assertThat(raise.out()).startsWith("yes: m3").contains("--quota-backend-bytes");
-      assertThat(other.out()).startsWith("no: m2: the NOSPACE alarm blocks writes");
-      assertThat(defrag.out()).startsWith("yes: m2").contains("note: no hold can be taken");
+      assertThat(raise.text()).startsWith("yes: m3").contains("--quota-backend-bytes");
+      assertThat(other.text()).startsWith("no: m2: the NOSPACE alarm blocks writes");
+      assertThat(defrag.text()).startsWith("yes: m2").contains("Note No hold can be taken");
     }
   }
 
@@ -258,10 +257,10 @@ class CanStopIT {
       cluster.lead(0);
       first.raiseAlarm("CORRUPT");
 
-      assertThat(ask(cluster, "m1", "--purpose=remove", "--hold=5m").out()).startsWith("yes: m1");
-      assertThat(ask(cluster, "m2", "--purpose=remove").out())
+      assertThat(ask(cluster, "m1", "--purpose=remove", "--hold=5m").text()).startsWith("yes: m1");
+      assertThat(ask(cluster, "m2", "--purpose=remove").text())
           .startsWith("no: m2")
-          .contains("CORRUPT", "replace m1 first");
+          .contains("CORRUPT", "Replace m1 first");
     }
   }
 
@@ -270,7 +269,7 @@ class CanStopIT {
   void refusesTheUpgradeTo36WithKeysInTheV2Store() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(release("3.5"), data, 3, "--enable-v2=true");
         HttpClient http = HttpClient.newHttpClient()) {
-      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").text())
           .startsWith("yes")
           .doesNotContain("v2");
       http.send(
@@ -279,7 +278,7 @@ class CanStopIT {
               .build(),
           HttpResponse.BodyHandlers.discarding());
 
-      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.6.6").text())
           .startsWith("no: m2: the v2 store is in use");
     }
   }
@@ -292,7 +291,7 @@ class CanStopIT {
     try (EtcdCluster cluster = new EtcdCluster(older, data, 3)) {
       EtcdMember second = cluster.member(1);
       replace(second, newer);
-      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23", "--wait=30s").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23", "--wait=30s").text())
           .startsWith("yes");
       replace(second, older);
 
@@ -301,7 +300,7 @@ class CanStopIT {
       }
       await("the cluster version rises")
           .until(() -> Files.readString(second.log()).contains("\"to\":\"3.5\""));
-      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23").out())
+      assertThat(ask(cluster, "m2", "--purpose=upgrade=3.4.23").text())
           .startsWith("no: m2")
           .contains("3.4.23 refuses to start");
       second.restartWith(older);
@@ -356,12 +355,12 @@ class CanStopIT {
             .doesNotContain("kvs");
 
         assertThat(ask(cluster, "m3", "--hold=5m", "--holder=node3").status()).isZero();
-        assertThat(sidecar(ports.get(1)).out()).startsWith("no: m2: node3 has a hold");
+        assertThat(sidecar(ports.get(1)).text()).startsWith("no: m2: node3 has a hold");
         assertThat(ask(cluster, "--release", "--holder=node3").status()).isZero();
         assertThat(sidecar(ports.get(1)).status()).isZero();
 
         cluster.member(2).halt();
-        assertThat(sidecar(ports.get(1)).out()).startsWith("no: m2: 1 of 3 voting members");
+        assertThat(sidecar(ports.get(1)).text()).startsWith("no: m2: 1 of 3 voters");
       } finally {
         for (ProbeProcess sidecar : sidecars) {
           sidecar.signal("TERM");
@@ -398,7 +397,7 @@ class CanStopIT {
             .formatted(cluster.endpoints()));
     Result fleet = ProbeProcess.inside("can-stop", "--fleet=" + file);
     assertThat(fleet.status()).as("that of the worst answer").isEqualTo(3);
-    assertThat(fleet.out().lines())
+    assertThat(fleet.out().lines().filter(line -> !line.startsWith(" ")))
         .satisfiesExactly(
             heading -> assertThat(heading).matches("cluster  member +answer +reason"),
             gone -> assertThat(gone).matches("gone +\\S+ +(unknown|no) .*"),

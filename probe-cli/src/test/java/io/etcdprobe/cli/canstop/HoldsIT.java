@@ -160,6 +160,6 @@ class HoldsIT {
 
     assertThat(ask("m2", "node2"))
         .startsWith("unknown: m2: no hold can be taken")
-        .contains("leave out --hold");
+        .contains("Leave out --hold");
   }
 }

@@ -20,11 +20,11 @@ final class AlarmCheck {
           switch (alarm.type()) {
             case Alarm.NOSPACE -> noSpace(cluster, member, purpose);
             case Alarm.CORRUPT -> corrupt(cluster, member);
-            default -> StopReason.no("the alarm " + alarm.type() + " is raised", null);
+            default -> StopReason.no("the " + alarm.type() + " alarm is raised", null);
           });
     }
     if (!cluster.alarmsSeen()) {
-      reasons.add(StopReason.unknown("no member shows whether an alarm is raised", null));
+      reasons.add(StopReason.unknown("the alarms could not be read from any member", null));
     }
     return reasons.stream().distinct().toList();
   }
@@ -33,23 +33,30 @@ final class AlarmCheck {
       ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
     String text = "the NOSPACE alarm blocks writes";
     if (!purpose.stops()) {
-      return StopReason.note(text, "after the last defragmentation, run etcdctl alarm disarm");
+      return StopReason.note(
+          text, "After the last defragmentation, disarm it" + cluster.etcdctl("alarm disarm"));
     }
     boolean raisedIt =
         cluster.alarms().contains(new Alarm(String.valueOf(member.id()), Alarm.NOSPACE));
     return !purpose.removes() && (raisedIt || member.quotaTooSmall())
         ? StopReason.note(
-            text, "restart it with a larger --quota-backend-bytes, then run etcdctl alarm disarm")
-        : StopReason.no(text, "compact, defragment each member, then run etcdctl alarm disarm");
+            text,
+            "Restart the member with a larger --quota-backend-bytes, then disarm the alarm"
+                + cluster.etcdctl("alarm disarm"))
+        : StopReason.no(
+            text,
+            "Compact, defragment and disarm the alarm first. To get the commands: `sudo etcd-probe"
+                + " check`");
   }
 
   /** The member in the alarm only differs from the leader, so the data decides which is corrupt. */
   private static StopReason corrupt(ClusterAvailability cluster, MemberAvailability member) {
     String text = "the CORRUPT alarm blocks writes";
     return DataCheck.isOutlier(cluster, member)
-        ? StopReason.note(text, "after its removal, run etcdctl alarm disarm")
+        ? StopReason.note(
+            text, "After you remove the member, disarm the alarm" + cluster.etcdctl("alarm disarm"))
         : StopReason.no(
             text + ", and this member is not proven to be the corrupt one",
-            "compare the members with etcdctl endpoint hashkv --cluster");
+            "Compare the members" + cluster.etcdctl("endpoint hashkv --cluster"));
   }
 }

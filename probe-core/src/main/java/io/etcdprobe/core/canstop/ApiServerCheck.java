@@ -82,13 +82,14 @@ final class ApiServerCheck {
       return Optional.of(
           StopReason.no(
               "its node runs the only live Kubernetes API server",
-              "start another one first, or plan downtime"));
+              "Start another API server first, or plan downtime."));
     }
     if (others.stream().allMatch(server -> before(server.renewed(), notBefore))) {
       String names = others.stream().map(ApiServer::displayName).collect(Collectors.joining(", "));
       return Optional.of(
           StopReason.unknown(
-              "its node runs a Kubernetes API server, and no other one (%s) has renewed its lease since you asked"
+              ("its node runs a Kubernetes API server, and no other one (%s) has renewed its lease"
+                      + " since you asked")
                   .formatted(names),
               null));
     }
@@ -106,7 +107,7 @@ final class ApiServerCheck {
     Instant started = kubernetes.started().get(String.valueOf(other.id()));
     boolean restarted = started != null && now.isBefore(started.plus(LONGEST_BACKOFF));
     ApiServer server = on(other, kubernetes.apiServers());
-    String advice = "ask again with --wait 3m";
+    String advice = "Run this command again with --wait 3m.";
     if (server == null) {
       // Its key may have expired before the watch began.
       return restarted && losesOne

@@ -43,7 +43,7 @@ final class CertificateCheck {
               ? StopReason.unknown(subject + " has not been read yet", null)
               : StopReason.unknown(
                   subject + " could not be read: " + member.certificateError(),
-                  "run can-stop on a member's node, or ask its sidecar with --sidecar"));
+                  "Run this command on a member's node, or ask its sidecar with --sidecar."));
     }
     if (!certificate.verified()) {
       return Optional.empty();
@@ -53,12 +53,13 @@ final class CertificateCheck {
       return Optional.of(
           StopReason.no(
               subject + expires + certificate.notAfter(),
-              "renew it first, or the member cannot rejoin"));
+              "Renew the certificate first, or the member cannot rejoin."));
     }
     return certificate.notBefore().isAfter(now)
         ? Optional.of(
             StopReason.no(
-                subject + " is not valid before " + certificate.notBefore(), "check the clocks"))
+                subject + " is not valid before " + certificate.notBefore(),
+                "Check the clock on each node: `timedatectl`"))
         : Optional.empty();
   }
 }

@@ -119,4 +119,13 @@ public record ClusterAvailability(
   private static String address(String url) {
     return url.toLowerCase(Locale.ROOT).replaceFirst("^[a-z]+://", "").replaceFirst("/$", "");
   }
+
+  /** Returns {@link MemberAvailability#etcdctl} for a member that serves, if there is one. */
+  String etcdctl(String arguments) {
+    return members.stream()
+        .filter(MemberAvailability::serves)
+        .findFirst()
+        .orElse(members.getFirst())
+        .etcdctl(arguments);
+  }
 }

@@ -16,7 +16,8 @@ final class DataCheck {
           StopReason.note(
               "its data differs from that of "
                   + MemberAvailability.names(differing(cluster, member)),
-              "save a snapshot of it first, in case its copy is the right one"));
+              "Save its data first, in case it is the right copy"
+                  + member.etcdctl("snapshot save diverged.db")));
     }
     List<MemberAvailability> outliers =
         cluster.members().stream().filter(each -> isOutlier(cluster, each)).toList();
@@ -25,13 +26,13 @@ final class DataCheck {
       return List.of(
           StopReason.no(
               "the data of " + names + " differs from that of the majority",
-              "replace " + names + " first"));
+              "Replace " + names + " first."));
     }
     if (cluster.members().stream().anyMatch(each -> !each.differsFrom().isEmpty())) {
       return List.of(
           StopReason.no(
               "the members hold different data, and no majority agrees",
-              "compare them with etcdctl endpoint hashkv --cluster"));
+              "Compare the members" + cluster.etcdctl("endpoint hashkv --cluster")));
     }
     return cluster.comparing()
         ? List.of(StopReason.unknown("the members' data is still being compared", null))

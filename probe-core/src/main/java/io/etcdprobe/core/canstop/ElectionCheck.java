@@ -40,10 +40,11 @@ final class ElectionCheck {
         remaining.stream().anyMatch(voter -> 1 + check.possible(voter) >= quorum)
             ? StopReason.unknown(
                 "it is the leader, and the links between " + names + " could not be verified",
-                "move the leadership to another member, then ask again")
+                "Move the leadership to another member, then run this command again.")
             : StopReason.no(
                 names + " cannot reach each other, so they could not elect a new leader",
-                "check the firewalls and routes between their peer URLs"));
+                "Check the firewalls and routes between their peer URLs"
+                    + cluster.etcdctl("member list")));
   }
 
   /** Returns how many remaining voters a voter certainly reaches. */

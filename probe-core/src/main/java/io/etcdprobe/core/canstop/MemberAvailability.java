@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.ShellWord;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import java.time.Instant;
@@ -117,6 +118,17 @@ public record MemberAvailability(
   /** Returns whether it takes part in the cluster's work. */
   boolean serves() {
     return service.state() == ServingState.SERVING;
+  }
+
+  /** Returns the end of a sentence of advice: a colon and an etcdctl command for this member. */
+  String etcdctl(String arguments) {
+    return urls.isEmpty()
+        ? ": `etcdctl " + arguments + "`"
+        : "%s: `etcdctl --endpoints %s %s`"
+            .formatted(
+                urls.getFirst().startsWith("https") ? " (add your TLS flags)" : "",
+                ShellWord.of(urls.getFirst()),
+                arguments);
   }
 
   /** Returns whether it votes and serves. */

@@ -77,7 +77,7 @@ final class QuorumCheck {
           StopReason.no(
               "it is the only voting member, so "
                   + (purpose.removes() ? "the data would be lost" : "etcd would be unavailable"),
-              "add members first, or plan downtime"));
+              "Add members first, or plan downtime."));
     }
     List<StopReason> lacking = lacking(others, neededThen, "");
     if (!lacking.isEmpty()) {
@@ -87,9 +87,7 @@ final class QuorumCheck {
     if (able.size() < neededThen) {
       List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
       return List.of(
-          StopReason.no(
-              "the remaining members are too slow to carry the cluster: " + impairments(slow),
-              null));
+          StopReason.no("the remaining members are too slow: " + impairments(slow), null));
     }
     List<StopReason> reasons = new ArrayList<>(stale(able, neededThen));
     if (member.leader()) {
@@ -103,7 +101,7 @@ final class QuorumCheck {
       reasons.add(
           StopReason.note(
               "the remaining cluster of " + others.size() + " tolerates no failure",
-              "add the replacement soon, as a learner, and promote it"));
+              "Add the replacement soon, as a learner, and promote it."));
     }
     return reasons;
   }
@@ -123,7 +121,7 @@ final class QuorumCheck {
                       ? "no other member"
                       : "only " + names(where(others, MemberAvailability::votes)))
                   + " serves requests meanwhile",
-              "do it at a quiet time"));
+              "Defragment at a quiet time."));
     }
     return reasons;
   }
@@ -148,8 +146,10 @@ final class QuorumCheck {
       return List.of();
     }
     String why = states(where(them, voter -> !voter.votes()));
-    String verb = them.equals(voters) ? (serving == 1 ? "serves" : "serve") : "would remain";
-    String text = prefix + count(serving, them, verb, quorum) + (why.isEmpty() ? "" : ": " + why);
+    String verb =
+        them.equals(voters) ? (serving == 1 ? "is available" : "are available") : "would remain";
+    String text =
+        prefix + count(serving, them, verb, quorum) + (why.isEmpty() ? "" : ", because " + why);
     return List.of(
         serving + where(them, QuorumCheck::unchecked).size() >= quorum
             ? StopReason.unknown(text, null)
@@ -163,17 +163,12 @@ final class QuorumCheck {
     }
     return purpose.stops()
         ? count(serving(others), others, "remain", neededThen)
-        : count(serving(voters), voters, "serve", needed);
+        : count(serving(voters), voters, "are available", needed);
   }
 
   private String count(int serving, List<MemberAvailability> them, String verb, int quorum) {
-    return "%d of %d voting members %s, and %d %s needed"
-        .formatted(
-            serving,
-            (purpose.removes() ? them : voters).size(),
-            verb,
-            quorum,
-            quorum == 1 ? "is" : "are");
+    return "%d of %d voters %s (quorum is %d)"
+        .formatted(serving, (purpose.removes() ? them : voters).size(), verb, quorum);
   }
 
   private static boolean unchecked(MemberAvailability voter) {

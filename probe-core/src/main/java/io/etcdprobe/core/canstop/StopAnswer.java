@@ -74,7 +74,10 @@ public record StopAnswer(
 
   /** The same if another caller holds the permission: then no other member may be stopped. */
   public StopAnswer refused(StopHold other) {
-    return with(StopReason.no(other.text(), null)).held(other);
+    return with(StopReason.no(
+            other.text(),
+            other.member().isEmpty() ? "Delete the key: `etcdctl del etcd-probe/hold`" : null))
+        .held(other);
   }
 
   /** The same with one more reason. */

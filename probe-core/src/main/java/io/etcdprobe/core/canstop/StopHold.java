@@ -15,8 +15,7 @@ public record StopHold(String member, String name, String holder, Instant until)
   /** Returns who holds it, for which member and how long, as part of a sentence. */
   public String text() {
     return member.isEmpty()
-        ? "the hold key has a value that etcd-probe did not write; delete it with etcdctl del"
-            + " etcd-probe/hold"
+        ? "the hold key has a value that etcd-probe did not write"
         : holder + " has a hold for stopping " + name + " until " + until;
   }
 }

@@ -81,8 +81,11 @@ public final class StopJudge {
       reasons.add(
           StopReason.note(
               "it is the leader",
-              "to hand over to %s first: etcdctl move-leader %s"
-                  .formatted(successor.name(), Objects.requireNonNullElse(successor.id(), "ID"))));
+              "To avoid an election, move the leadership to "
+                  + successor.name()
+                  + " first"
+                  + member.etcdctl(
+                      "move-leader " + Objects.requireNonNullElse(successor.id(), "ID"))));
     }
     StopVerdict verdict =
         reasons.stream()

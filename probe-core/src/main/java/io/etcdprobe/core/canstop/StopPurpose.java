@@ -42,7 +42,7 @@ public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
           EtcdVersion.parse(version)
               .orElseThrow(() ->
                   new IllegalArgumentException(
-                      "'" + version + "' is no version; write for example upgrade=3.5.26")));
+                      "'" + version + "' is not a version. Write it like upgrade=3.5.26")));
     }
     return switch (text) {
       case "restart", "reboot" -> RESTART;
@@ -52,7 +52,7 @@ public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
           throw new IllegalArgumentException(
               "'"
                   + text
-                  + "' is not known; give restart, reboot, defrag, remove or upgrade=VERSION");
+                  + "' is not a purpose. Use restart, reboot, defrag, remove or upgrade=VERSION");
     };
   }
 

@@ -41,14 +41,16 @@ final class VersionCheck {
     EtcdVersion agreed = parse(cluster.version() + ".0");
     EtcdVersion series = target.firstOfSeries();
     if (agreed != null && series.compareTo(agreed) < 0) {
-      return List.of(downgrade(agreed, target));
+      return List.of(downgrade(cluster, agreed, target));
     }
     EtcdVersion storage = parse(member.storageVersion());
     if (storage != null && series.compareTo(storage.firstOfSeries()) < 0) {
       return List.of(
           StopReason.no(
               "its data still has the format of " + storage.series(),
-              "wait until etcdctl endpoint status shows the storage version " + target.series()));
+              "Wait until its storage version is "
+                  + target.series()
+                  + member.etcdctl("endpoint status -w table")));
     }
     return series.equals(agreed) ? List.of() : upgrade(cluster, member, target);
   }
@@ -71,7 +73,7 @@ final class VersionCheck {
       reasons.add(
           StopReason.unknown(
               "a rollback depends on the cluster version, which only /metrics shows",
-              "pass --metrics-endpoints"));
+              "Pass --metrics-endpoints."));
     }
     if (own != null && own.compareTo(WITHOUT_V2) < 0 && target.compareTo(WITHOUT_V2) >= 0) {
       reasons.addAll(v2Store(cluster, member));
@@ -92,7 +94,7 @@ final class VersionCheck {
       return List.of(
           StopReason.no(
               run + ", and an upgrade cannot skip a minor version",
-              "upgrade all members to %d.%d first"
+              "Upgrade all members to %d.%d first."
                   .formatted(version.major(), version.minor() + 1)));
     }
     EtcdVersion required = REQUIRED_BEFORE.get(target.series());
@@ -100,24 +102,25 @@ final class VersionCheck {
         ? List.of(
             StopReason.no(
                 run + ", from which etcd does not support an upgrade to " + target.series(),
-                "upgrade all members to " + required + " or later first"))
+                "Upgrade all members to " + required + " or later first."))
         : List.of();
   }
 
   /** Returns the reason for a target below the cluster version. */
-  private static StopReason downgrade(EtcdVersion agreed, EtcdVersion target) {
-    String cluster = "the cluster version is " + agreed.series();
+  private static StopReason downgrade(
+      ClusterAvailability cluster, EtcdVersion agreed, EtcdVersion target) {
+    String version = "the cluster version is " + agreed.series();
     boolean previous = target.major() == agreed.major() && target.minor() == agreed.minor() - 1;
     if (previous && target.series().equals(JOINS_35.series()) && target.compareTo(JOINS_35) >= 0) {
       return StopReason.unknown(
-          cluster + ", so " + target + " starts only with --next-cluster-version-compatible",
-          "follow etcd's guide for the downgrade from 3.5 to 3.4");
+          version + ", so " + target + " starts only with --next-cluster-version-compatible",
+          "Follow etcd's guide for the downgrade from 3.5 to 3.4.");
     }
     return StopReason.no(
-        cluster + ", so " + target + " refuses to start",
+        version + ", so " + target + " refuses to start",
         previous && agreed.minor() >= 6
-            ? "run etcdctl downgrade enable " + target.series() + " first"
-            : "restore a snapshot from before the upgrade instead");
+            ? "Enable the downgrade first" + cluster.etcdctl("downgrade enable " + target.series())
+            : "Restore a snapshot from before the upgrade instead.");
   }
 
   /** All members hold the same v2 store, so any member's v2 API shows it. */
@@ -126,18 +129,19 @@ final class VersionCheck {
     cluster.members().stream()
         .flatMap(each -> Stream.ofNullable(each.v2Store()))
         .forEach(seen::add);
-    String check = "etcdutl check v2store --data-dir DIR";
+    String check = "`etcdutl check v2store --data-dir DIR`";
     if (seen.contains(V2Store.IN_USE)) {
       return List.of(
           StopReason.no(
               "the v2 store is in use, and etcd 3.6 refuses to start on it",
-              "move its clients to the v3 API and delete its keys, then run " + check));
+              "Move its clients to the v3 API and delete its keys. Then check each stopped member: "
+                  + check));
     }
     return seen.contains(V2Store.EMPTY)
         ? List.of()
         : List.of(
             StopReason.note(
                 "old keys in the v2 store would keep 3.6 from starting, and no v2 API shows them",
-                "once " + member.name() + " is stopped, run " + check));
+                "Check once " + member.name() + " is stopped: " + check));
   }
 }

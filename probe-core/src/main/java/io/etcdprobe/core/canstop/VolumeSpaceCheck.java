@@ -37,7 +37,7 @@ final class VolumeSpaceCheck {
     } else if (!purpose.stops() && inUse == null) {
       reasons.add(StopReason.unknown("the size of its database is unknown", null));
     } else if (data == null) {
-      String advice = "run can-stop as root on its node, or ask a sidecar that has a probe-dir";
+      String advice = "To check it, run this command with sudo on " + member.name() + ".";
       // A running member needs room for a WAL segment at any time, but not for a large copy.
       reasons.add(
           copied > SEGMENT_BYTES
@@ -60,7 +60,7 @@ final class VolumeSpaceCheck {
                 megabytes(free),
                 purpose.stops() ? "the start" : "the defragmentation",
                 megabytes(needed)),
-        "free some space first");
+        "Free some space first.");
   }
 
   private static String megabytes(long bytes) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StopJudgeTest {
 
-  private static final String YES = "yes; 2 of 3 voting members remain, and 2 are needed";
+  private static final String YES = "yes; 2 of 3 voters remain (quorum is 2)";
 
   /** The answer as text: the verdict, and each reason with its advice. */
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
@@ -115,23 +115,24 @@ class StopJudgeTest {
       delimiter = '|',
       value = {
         "SERVING | m1 | no; it is the only voting member, so etcd would be unavailable"
-            + " -> add members first, or plan downtime",
-        "SERVING SERVING | m2 | no; 1 of 2 voting members would remain, and 2 are needed",
+            + " -> Add members first, or plan downtime.",
+        "SERVING SERVING | m2 | no; 1 of 2 voters would remain (quorum is 2)",
         "SERVING SERVING SERVING | m2 | " + YES,
         "SERVING SERVING SERVING | m1 | "
             + YES
-            + "; it is the leader -> to hand over to m2 first: etcdctl move-leader a2",
-        "SERVING SERVING DOWN | m2 | no; 1 of 3 voting members would remain, and 2 are needed:"
+            + "; it is the leader -> To avoid an election, move the leadership to m2 first:"
+            + " `etcdctl --endpoints http://m1:2379 move-leader a2`",
+        "SERVING SERVING DOWN | m2 | no; 1 of 3 voters would remain (quorum is 2), because"
             + " m3 is not responding",
         "SERVING SERVING DOWN | m3 | " + YES,
-        "SERVING DOWN DOWN | m3 | no; the cluster has no proven quorum: 1 of 3 voting members"
-            + " serves, and 2 are needed: m2 is not responding, m3 is not responding",
-        "SERVING SERVING SERVING NEVER_STARTED | m2 | no; 2 of 4 voting members would remain, and 3"
-            + " are needed: m4 has never been started",
-        "SERVING SERVING UNKNOWN | m2 | unknown; 1 of 3 voting members would remain, and 2 are"
-            + " needed: m3 could not be checked",
-        "SERVING SERVING SERVING BEHIND DOWN | m2 | no; 2 of 5 voting members would remain, and 3"
-            + " are needed: m4 is behind or stuck, m5 is not responding"
+        "SERVING DOWN DOWN | m3 | no; the cluster has no proven quorum: 1 of 3 voters is available"
+            + " (quorum is 2), because m2 is not responding, m3 is not responding",
+        "SERVING SERVING SERVING NEVER_STARTED | m2 | no; 2 of 4 voters would remain (quorum is 3),"
+            + " because m4 has never been started",
+        "SERVING SERVING UNKNOWN | m2 | unknown; 1 of 3 voters would remain (quorum is 2), because"
+            + " m3 could not be checked",
+        "SERVING SERVING SERVING BEHIND DOWN | m2 | no; 2 of 5 voters would remain (quorum is 3),"
+            + " because m4 is behind or stuck, m5 is not responding"
       })
   void shouldGiveTheReason(String states, String member, String answer) {
     ServingState[] voters =
@@ -149,7 +150,8 @@ class StopJudgeTest {
         .isEqualTo(YES + "; writes will depend on m2 (disk slow)");
     assertThat(judge(cluster, "m2", "restart")).isEqualTo(YES);
     assertThat(judge(cluster, "m1", "restart"))
-        .endsWith("to hand over to m3 first: etcdctl move-leader a3");
+        .endsWith(
+            "move the leadership to m3 first: `etcdctl --endpoints http://m1:2379 move-leader a3`");
   }
 
   @Test
@@ -158,9 +160,7 @@ class StopJudgeTest {
     ClusterAvailability three = change(healthy(3), "m3", "impairment", severe);
 
     assertThat(judge(three, "m2", "restart"))
-        .isEqualTo(
-            "no; the remaining members are too slow to carry the cluster: m3 (an fdatasync took"
-                + " 1.2s)");
+        .isEqualTo("no; the remaining members are too slow: m3 (an fdatasync took" + " 1.2s)");
     assertThat(judge(three, "m3", "restart")).isEqualTo(YES);
     assertThat(judge(change(healthy(5), "m3", "impairment", severe), "m2", "restart"))
         .startsWith("yes");
@@ -176,7 +176,7 @@ class StopJudgeTest {
             new Impairment("disk slow", true));
 
     assertThat(judge(cluster, "m2", "restart"))
-        .isEqualTo("yes; 3 of 5 voting members remain, and 3 are needed");
+        .isEqualTo("yes; 3 of 5 voters remain (quorum is 3)");
   }
 
   private static Links hears(int atLeast, int atMost, String... down) {
@@ -242,8 +242,8 @@ class StopJudgeTest {
 
     assertThat(judge(full, "m3", "restart"))
         .isEqualTo(
-            "no; the NOSPACE alarm blocks writes -> compact, defragment each member, then run"
-                + " etcdctl alarm disarm");
+            "no; the NOSPACE alarm blocks writes -> Compact, defragment and disarm the alarm first."
+                + " To get the commands: `sudo etcd-probe check`");
     assertThat(judge(full, "m2", "remove")).startsWith("no");
     assertThat(judge(full, "m3", "defrag")).startsWith("yes");
     assertThat(judge(full, "m2", "restart")).startsWith(YES).contains("--quota-backend-bytes");
@@ -263,7 +263,7 @@ class StopJudgeTest {
     for (String purpose : List.of("restart", "remove", "defrag")) {
       assertThat(judge(diverged(healthy(3)), "m1", purpose)).startsWith("yes");
       assertThat(judge(diverged(healthy(3)), "m2", purpose))
-          .startsWith("no; the data of m1 differs from that of the majority -> replace m1 first");
+          .startsWith("no; the data of m1 differs from that of the majority -> Replace m1 first");
     }
     ClusterAvailability allDiffer =
         change(
@@ -328,7 +328,7 @@ class StopJudgeTest {
     assertThat(judge(with(healthy(3), "listError", "connection refused"), "m2", "restart"))
         .isEqualTo("unknown; connection refused");
     assertThat(judge(with(healthy(3), "alarmsSeen", false), "m2", "restart"))
-        .isEqualTo("unknown; no member shows whether an alarm is raised");
+        .isEqualTo("unknown; the alarms could not be read from any member");
   }
 
   private static String confirm(
@@ -378,7 +378,7 @@ class StopJudgeTest {
   @Test
   void shouldRefuseWithoutALeader() {
     assertThat(judge(Clusters.of(NO_LEADER, NO_LEADER, NO_LEADER), "m1", "restart"))
-        .startsWith("no; the cluster has no proven quorum: 0 of 3 voting members serve");
+        .startsWith("no; the cluster has no proven quorum: 0 of 3 voters are available");
     assertThat(judge(change(healthy(3), "m1", "leader", false), "m1", "restart"))
         .isEqualTo("no; the cluster has no working leader");
   }
@@ -386,12 +386,12 @@ class StopJudgeTest {
   @Test
   void shouldDefragmentOneAfterTheOtherAndTheLeaderLast() {
     assertThat(judge(healthy(3), "m2", "defrag"))
-        .isEqualTo("yes; 3 of 3 voting members serve, and 2 are needed");
+        .isEqualTo("yes; 3 of 3 voters are available (quorum is 2)");
     assertThat(judge(Clusters.of(SERVING, SERVING, DEFRAGMENTING), "m2", "defrag"))
         .isEqualTo("no; m3 is being defragmented");
     assertThat(judge(Clusters.of(SERVING), "m1", "defrag"))
         .startsWith("yes")
-        .endsWith("no other member serves requests meanwhile -> do it at a quiet time");
+        .endsWith("no other member serves requests meanwhile -> Defragment at a quiet time.");
     assertThat(judge(healthy(3), "m1", "defrag")).startsWith("yes").contains("it is the leader");
   }
 
@@ -410,8 +410,8 @@ class StopJudgeTest {
                 "m2",
                 "defrag"))
         .isEqualTo(
-            "no; its volume has 950 MB free, and the defragmentation needs 964 MB -> free some"
-                + " space first");
+            "no; its volume has 950 MB free, and the defragmentation needs 964 MB -> Free some"
+                + " space first.");
     ClusterAvailability full = change(large, "m2", "freeSpace", new FreeSpace(20_000_000L, null));
     assertThat(judge(full, "m2", "restart"))
         .startsWith("no; its volume has 20 MB free, and the start needs 64 MB");
@@ -424,13 +424,12 @@ class StopJudgeTest {
         .startsWith("no; it is the only voting member, so the data would be lost");
     assertThat(judge(healthy(3), "m2", "remove"))
         .startsWith(
-            "yes; 2 of 2 voting members remain, and 2 are needed; the remaining cluster of 2"
+            "yes; 2 of 2 voters remain (quorum is 2); the remaining cluster of 2"
                 + " tolerates no failure");
     assertThat(judge(Clusters.of(SERVING, SERVING, DOWN), "m3", "remove"))
-        .isEqualTo("yes; 2 of 2 voting members remain, and 2 are needed");
+        .isEqualTo("yes; 2 of 2 voters remain (quorum is 2)");
     assertThat(judge(Clusters.of(SERVING, SERVING, DOWN), "m2", "remove"))
-        .isEqualTo(
-            "no; 1 of 2 voting members would remain, and 2 are needed: m3 is not responding");
+        .isEqualTo("no; 1 of 2 voters would remain (quorum is 2), because m3 is not responding");
   }
 
   /** The columns are the cluster version, the version of m1 and m2, that of m3, and m2's target. */
@@ -447,22 +446,23 @@ class StopJudgeTest {
         "3.5 | 3.6.1 | 3.6.1 | 3.5.30 | " + YES,
         "3.6 | 3.6.11 | 3.6.11 | 3.7.0 | " + YES,
         "3.5 | 3.5.30 | 3.5.25 | 3.6.0 | no; m3 runs 3.5.25, from which etcd does not support an"
-            + " upgrade to 3.6 -> upgrade all members to 3.5.26 or later first",
+            + " upgrade to 3.6 -> Upgrade all members to 3.5.26 or later first.",
         "3.6 | 3.6.11 | 3.6.10 | 3.7.0 | no; m3 runs 3.6.10, from which etcd does not support an"
-            + " upgrade to 3.7 -> upgrade all members to 3.6.11 or later first",
+            + " upgrade to 3.7 -> Upgrade all members to 3.6.11 or later first.",
         "3.4 | 3.4.30 | 3.4.30 | 3.6.0 | no; m1, m2, m3 run 3.4.30, and an upgrade cannot skip a"
-            + " minor version -> upgrade all members to 3.5 first",
+            + " minor version -> Upgrade all members to 3.5 first.",
         "3.4 | 3.5.30 | 3.4.30 | 3.6.0 | no; m3 runs 3.4.30, and an upgrade cannot skip a minor"
-            + " version -> upgrade all members to 3.5 first",
+            + " version -> Upgrade all members to 3.5 first.",
         "3.6 | 3.6.1 | 3.6.1 | 3.5.30 | no; the cluster version is 3.6, so 3.5.30 refuses to start"
-            + " -> run etcdctl downgrade enable 3.5 first",
+            + " -> Enable the downgrade first: `etcdctl --endpoints http://m1:2379 downgrade enable"
+            + " 3.5`",
         "3.5 | 3.5.1 | 3.5.1 | 3.4.30 | no; the cluster version is 3.5, so 3.4.30 refuses to start"
-            + " -> restore a snapshot from before the upgrade instead",
+            + " -> Restore a snapshot from before the upgrade instead.",
         "3.5 | 3.5.1 | 3.5.1 | 3.4.32 | unknown; the cluster version is 3.5, so 3.4.32 starts only"
-            + " with --next-cluster-version-compatible -> follow etcd's guide for the downgrade"
-            + " from 3.5 to 3.4",
+            + " with --next-cluster-version-compatible -> Follow etcd's guide for the downgrade"
+            + " from 3.5 to 3.4.",
         " | 3.5.30 | 3.5.30 | 3.4.23 | unknown; a rollback depends on the cluster version, which"
-            + " only /metrics shows -> pass --metrics-endpoints",
+            + " only /metrics shows -> Pass --metrics-endpoints.",
         "3.5 | 3.5.30 | | 3.6.0 | unknown; the version of m3 is unknown"
       })
   void followsEtcdsRulesForUpgradesAndRollbacks(
@@ -525,9 +525,10 @@ class StopJudgeTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "drain|'drain' is not known; give restart, reboot, defrag, remove or upgrade=VERSION",
-        "upgrade|'upgrade' is not known; give restart, reboot, defrag, remove or upgrade=VERSION",
-        "upgrade=3.6|'3.6' is no version; write for example upgrade=3.5.26"
+        "drain|'drain' is not a purpose. Use restart, reboot, defrag, remove or upgrade=VERSION",
+        "upgrade|'upgrade' is not a purpose. Use restart, reboot, defrag, remove or"
+            + " upgrade=VERSION",
+        "upgrade=3.6|'3.6' is not a version. Write it like upgrade=3.5.26"
       })
   void shouldRefuseAnotherPurpose(String text, String message) {
     assertThatThrownBy(() -> StopPurpose.parse(text)).hasMessage(message);

@@ -2,98 +2,157 @@ package io.etcdprobe.export.text.canstop;
 
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.TextWidth;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Whether members may be stopped, as text: a line each. */
+/** Formats the answers of {@code can-stop}. */
 public final class StopText {
-
   private static final int GAP = 2;
+  private static final int ANSWER_COLUMNS = "unknown".length() + GAP;
+
+  /** With less room than this beside the names, a table's reasons go on their own lines. */
+  private static final int NARROWEST_REASON = 24;
 
   private StopText() {}
 
-  /** Returns the verdict with its reasons, such as {@code no: m2: m3 is not responding}. */
+  /** Returns the answer, its reasons and their advice on one line, for logs. */
   public static String line(StopAnswer answer) {
-    List<StopReason> shown = answer.allowed() ? answer.reasons().subList(0, 1) : decisive(answer);
-    return OneLine.of(answer.verdict().key() + ": " + answer.member() + ": " + join(shown));
+    return OneLine.of(
+        answer.verdict().key()
+            + headline(answer)
+            + advice(answer)
+                .map(advice -> ". " + advice)
+                .collect(Collectors.joining())
+                .replace(".. ", ". "));
   }
 
-  /** Returns the {@link #line}, and after a yes one more line for each note. */
-  public static String full(StopAnswer answer) {
-    StringBuilder text = new StringBuilder(line(answer)).append('\n');
-    if (answer.allowed()) {
-      for (StopReason note : answer.reasons().subList(1, answer.reasons().size())) {
-        text.append("note: ").append(OneLine.of(reason(note))).append('\n');
+  /** Returns the answer and its reasons, followed by notes or the next step. */
+  public static String full(StopAnswer answer, Style style) {
+    StringBuilder text = new StringBuilder();
+    Page page = new Page(text, style);
+    String word = answer.verdict().key();
+    page.begun(painted(answer, word, style), word.length(), OneLine.of(headline(answer)));
+    List<StopReason> notes =
+        answer.allowed() || style.verbose()
+            ? answer.reasons().subList(decisive(answer).size(), answer.reasons().size())
+            : List.of();
+    if (!answer.allowed() || !notes.isEmpty()) {
+      page.blank();
+    }
+    for (StopReason note : notes) {
+      page.footer(
+          "Note", sentence(note.text()) + (note.advice() == null ? "" : " " + note.advice()));
+    }
+    if (!answer.allowed()) {
+      List<String> advice = advice(answer).toList();
+      (advice.isEmpty() ? List.of(generalAdvice(answer)) : advice)
+          .forEach(each -> page.footer("Next", each));
+    }
+    return text.toString();
+  }
+
+  private static String generalAdvice(StopAnswer answer) {
+    String wait = "To wait for a yes, add --wait 5m.";
+    String check = "To see what is wrong: `sudo etcd-probe check`";
+    return answer.verdict() == StopVerdict.UNKNOWN
+        ? check
+        : answer.hold() != null ? wait : wait + " " + check;
+  }
+
+  /**
+   * Returns one row for each member of a fleet. {@code -v} adds the reasons that did not decide.
+   */
+  public static String table(List<StopAnswer> answers, Style style) {
+    int clusters = width(answers, StopText::cluster, "cluster");
+    int members = width(answers, StopAnswer::member, "member");
+    int columns = clusters + members + ANSWER_COLUMNS;
+    boolean beside = style.width() - columns >= NARROWEST_REASON;
+    StringBuilder text = new StringBuilder();
+    Page page = new Page(text, style);
+    page.raw(
+        padded("cluster", clusters)
+            + padded("member", members)
+            + (beside ? padded("answer", ANSWER_COLUMNS) + "reason" : "answer"));
+    for (StopAnswer answer : answers) {
+      String word = answer.verdict().key();
+      String row =
+          padded(cluster(answer), clusters)
+              + padded(answer.member(), members)
+              + painted(answer, word, style);
+      String reasons = OneLine.of(texts(style.verbose() ? answer.reasons() : decisive(answer)));
+      if (beside) {
+        page.beside(
+            row, clusters + members + word.length(), ANSWER_COLUMNS - word.length(), reasons);
+      } else {
+        page.raw(row);
+        page.indented(GAP, reasons);
       }
     }
     return text.toString();
   }
 
-  /** A table of answers, with a heading. */
-  public static String table(List<StopAnswer> answers) {
-    int clusters = width(answers.stream().map(StopText::cluster).toList(), "cluster");
-    int members = width(answers.stream().map(StopAnswer::member).toList(), "member");
-    int words = "unknown".length();
-    StringBuilder table = new StringBuilder();
-    row(table, "cluster", clusters, "member", members, "answer", words, "reason");
-    for (StopAnswer answer : answers) {
-      row(
-          table,
-          OneLine.of(cluster(answer)),
-          clusters,
-          OneLine.of(answer.member()),
-          members,
-          answer.verdict().key(),
-          words,
-          OneLine.of(join(decisive(answer))));
-    }
-    return table.toString();
-  }
-
-  private static void row(
-      StringBuilder table,
-      String one,
-      int first,
-      String two,
-      int second,
-      String three,
-      int third,
-      String rest) {
-    table
-        .append(padded(one, first + GAP))
-        .append(padded(two, second + GAP))
-        .append(padded(three, third + GAP))
-        .append(rest)
-        .append('\n');
+  private static String painted(StopAnswer answer, String word, Style style) {
+    return style.status(
+        switch (answer.verdict()) {
+          case YES -> WatchStatus.OK;
+          case NO -> WatchStatus.CRITICAL;
+          case UNKNOWN -> WatchStatus.UNKNOWN;
+        },
+        word);
   }
 
   private static String padded(String text, int width) {
-    return text + " ".repeat(Math.max(0, width - text.codePointCount(0, text.length())));
+    String line = OneLine.of(text);
+    return line + " ".repeat(width - TextWidth.of(line));
   }
 
-  private static int width(List<String> texts, String heading) {
-    return texts.stream()
-        .mapToInt(text -> OneLine.of(text).length())
-        .reduce(heading.length(), Math::max);
+  private static int width(
+      List<StopAnswer> answers, Function<StopAnswer, String> column, String heading) {
+    return GAP
+        + answers.stream()
+            .map(column)
+            .mapToInt(text -> TextWidth.of(OneLine.of(text)))
+            .reduce(heading.length(), Math::max);
   }
 
   private static String cluster(StopAnswer answer) {
-    return answer.cluster() == null ? "" : answer.cluster();
+    return Objects.requireNonNullElse(answer.cluster(), "");
   }
 
-  /** Only the reasons for the verdict: milder ones matter once these are gone. */
+  private static String headline(StopAnswer answer) {
+    return ": " + answer.member() + ": " + texts(decisive(answer));
+  }
+
+  /** Returns the reasons that decide the answer. They come first in its list. */
   private static List<StopReason> decisive(StopAnswer answer) {
     return answer.reasons().stream()
         .filter(reason -> reason.verdict() == answer.verdict())
+        .limit(answer.allowed() ? 1 : Long.MAX_VALUE)
         .toList();
   }
 
-  private static String join(List<StopReason> reasons) {
-    return reasons.stream().map(StopText::reason).collect(Collectors.joining("; "));
+  private static String texts(List<StopReason> reasons) {
+    return reasons.stream().map(StopReason::text).collect(Collectors.joining("; "));
   }
 
-  private static String reason(StopReason reason) {
-    return reason.advice() == null ? reason.text() : reason.text() + " (" + reason.advice() + ")";
+  private static Stream<String> advice(StopAnswer answer) {
+    return decisive(answer).stream()
+        .flatMap(reason -> Stream.ofNullable(reason.advice()))
+        .distinct();
+  }
+
+  /** Turns a phrase into a sentence. One that starts with a member's name keeps its case. */
+  private static String sentence(String phrase) {
+    boolean word = phrase.matches("(?s)(its?|the|no|only|old|writes) .*");
+    return (word ? Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1) : phrase) + ".";
   }
 }

@@ -15,7 +15,6 @@ import io.etcdprobe.export.text.TextWidth;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * An explanation as text: the known members, the incidents, and their culprits as the last line.
@@ -53,8 +52,12 @@ public final class ExplainText {
   }
 
   private void render() {
+    page.verdict(IncidentSummary.status(explanation), IncidentSummary.headline(explanation));
+    page.blank();
     sources();
-    members();
+    if (page.style().verbose()) {
+      members();
+    }
     totals();
     incidents();
     List<Incident> worst = explanation.incidents().stream().sorted(Incident.WORST_FIRST).toList();
@@ -76,18 +79,24 @@ public final class ExplainText {
           page.text(unseen);
           page.blank();
         });
-    result();
+    if (!page.style().verbose()) {
+      page.text("Add -v for the timeline and the sources that were read.");
+    }
   }
 
   private void sources() {
-    page.heading("what was read");
+    boolean verbose = page.style().verbose();
+    if (!verbose && !hasCaveats()) {
+      return;
+    }
+    page.heading(verbose ? "what was read" : "problems with the input");
     long logs = explanation.sources().stream().filter(SourceFacts::useful).count();
     for (SourceFacts source : explanation.sources()) {
-      if (logs <= LINES_OF_INCIDENTS || source.problem() != null) {
+      if ((verbose && logs <= LINES_OF_INCIDENTS) || source.problem() != null) {
         page.labelled(source.kind().key(), source(source));
       }
     }
-    if (logs > LINES_OF_INCIDENTS) {
+    if (verbose && logs > LINES_OF_INCIDENTS) {
       page.labelled("", Quantity.count(logs, "source", "sources") + " in all");
     }
     if (explanation.zoneAssumed()) {
@@ -224,11 +233,11 @@ public final class ExplainText {
     }
   }
 
-  private void result() {
-    String word = explanation.status().key().toUpperCase(Locale.ROOT);
-    page.begun(
-        page.style().explained(explanation.status(), word),
-        word.length(),
-        ": " + IncidentSummary.of(explanation));
+  /** Returns whether something about the input limits the result, so that it is always shown. */
+  private boolean hasCaveats() {
+    return explanation.sources().stream().anyMatch(source -> source.problem() != null)
+        || explanation.zoneAssumed()
+        || (!explanation.electionsKnown() && !explanation.members().isEmpty())
+        || explanation.dropped() > 0;
   }
 }

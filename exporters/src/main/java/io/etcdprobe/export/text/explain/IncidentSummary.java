@@ -10,6 +10,7 @@ import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.export.text.Quantity;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +24,36 @@ import java.util.stream.Stream;
 public final class IncidentSummary {
 
   private IncidentSummary() {}
+
+  /** Returns the status that corresponds to the exit status. */
+  public static WatchStatus status(Explanation explanation) {
+    return switch (explanation.status()) {
+      case UNKNOWN, OPEN -> WatchStatus.UNKNOWN;
+      case QUIET -> WatchStatus.OK;
+      case EXPLAINED ->
+          explanation.leadershipAtStake() ? WatchStatus.CRITICAL : WatchStatus.WARNING;
+    };
+  }
+
+  /** Returns the first line after the status word: the member and the reason, if they are known. */
+  static String headline(Explanation explanation) {
+    List<Incident> incidents = explanation.incidents();
+    Culprit worst =
+        incidents.stream().min(Incident.WORST_FIRST).flatMap(Incident::culprit).orElse(null);
+    if (worst == null) {
+      String text = of(explanation);
+      return text.startsWith("no") ? "N" + text.substring(1) : text;
+    }
+    String reason =
+        "%s: %s (%s sure)".formatted(worst.member(), worst.why(), percent(worst.confidence()));
+    LeaderOutage outage = incidents.getFirst().outage();
+    if (incidents.size() > 1) {
+      return reason + ", in the worst of " + incidents.size() + " incidents";
+    }
+    return outage != null && outage.out().size() > 1
+        ? reason + ", and " + withoutQuorum(outage)
+        : reason;
+  }
 
   /** What all incidents come to: {@code m1 caused it: disk stalls}. */
   public static String of(Explanation explanation) {

@@ -16,6 +16,7 @@ import java.util.List;
 record IncidentText(Explanation explanation, Page page, TimeText times) {
 
   private static final int EVIDENCE = 5;
+  private static final int BRIEF_EVIDENCE = 3;
   private static final int COURSE = 14;
 
   /** As wide as the labels of a page. */
@@ -26,9 +27,22 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
         times.zoned(incident.time()) + ": " + IncidentSummary.impact(explanation, incident));
     incident.culprit().ifPresentOrElse(culprit -> culprit(incident, culprit), () -> open(incident));
     incident.clients().forEach(client -> page.labelled("client", client.text()));
+    if (page.style().verbose()) {
+      timeline(incident);
+    }
+    incident
+        .culprit()
+        .ifPresent(culprit -> {
+          page.blank();
+          page.footer("Next", culprit.advice());
+        });
+    page.blank();
+  }
+
+  private void timeline(Incident incident) {
     List<Event> course = incident.course();
     int left = incident.leftOut();
-    page.raw("  " + page.style().faint("course"));
+    page.raw("  " + page.style().faint("timeline"));
     List<Event> shown = IncidentSummary.course(course, COURSE);
     for (Event event : shown) {
       String when = times.of(event);
@@ -41,7 +55,6 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
     if (shown.size() < course.size() || left > 0) {
       page.labelled("", "and " + (course.size() - shown.size() + left) + " more");
     }
-    page.blank();
   }
 
   private void culprit(Incident incident, Culprit culprit) {
@@ -52,7 +65,7 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
                 culprit.member(), IncidentSummary.percent(culprit.confidence()), culprit.why()));
     outage(incident);
     evidence(culprit.evidence());
-    page.labelled("advice", culprit.advice());
+
     for (Suspect other : incident.suspects()) {
       if (!culprit.is(other)) {
         boolean also = other.confidence() >= Incident.NAMED;
@@ -108,11 +121,12 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
   }
 
   private void evidence(List<Event> evidence) {
-    for (Event event : evidence.subList(0, Math.min(EVIDENCE, evidence.size()))) {
+    int most = page.style().verbose() ? EVIDENCE : BRIEF_EVIDENCE;
+    for (Event event : evidence.subList(0, Math.min(most, evidence.size()))) {
       page.labelled("evidence", event.member() + " " + event.text() + " (" + where(event) + ")");
     }
-    if (evidence.size() > EVIDENCE) {
-      page.labelled("", "and " + (evidence.size() - EVIDENCE) + " more");
+    if (evidence.size() > most) {
+      page.labelled("", "and " + (evidence.size() - most) + " more");
     }
   }
 

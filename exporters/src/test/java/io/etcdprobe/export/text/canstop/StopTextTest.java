@@ -6,11 +6,19 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.export.Golden;
+import io.etcdprobe.export.text.Style;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StopTextTest {
+  private static final Style PLAIN = new Style(false, true, 80);
+
+  private static void assertGolden(String name, StopAnswer answer) {
+    Golden.assertFitsScreen(StopText.full(answer, PLAIN));
+    Golden.assertMatches(name, StopText.full(answer, PLAIN));
+  }
 
   private static StopAnswer answer(String member, StopVerdict verdict, StopReason... reasons) {
     return new StopAnswer(
@@ -32,24 +40,63 @@ class StopTextTest {
         answer(
             "m1",
             StopVerdict.NO,
-            new StopReason(StopVerdict.YES, "it leads", "move the leadership first"),
+            new StopReason(StopVerdict.YES, "it leads", "Move the leadership first."),
             new StopReason(StopVerdict.NO, "m3 is being defragmented", null),
-            new StopReason(StopVerdict.NO, "an alarm is raised", "disarm it"));
+            new StopReason(StopVerdict.NO, "an alarm is raised", "Disarm it."));
 
     assertThat(StopText.line(no))
-        .isEqualTo("no: m1: m3 is being defragmented; an alarm is raised (disarm it)");
+        .isEqualTo("no: m1: m3 is being defragmented; an alarm is raised. Disarm it.");
+    assertThat(StopText.full(no, PLAIN)).doesNotContain("leads");
+    assertThat(StopText.full(no, new Style(false, true, 80, true))).contains("Note    It leads.");
   }
 
   @Test
-  void printsEachNoteOfAYesOnItsOwnLine() {
-    StopAnswer yes =
+  void yesHasNotesWithCommandsThatCanBePasted() {
+    assertGolden(
+        "can-stop-yes.txt",
         answer(
             "m1",
             StopVerdict.YES,
-            StopReason.note("2 remain", null),
-            StopReason.note("it leads", "move it"));
+            StopReason.note("2 of 3 voters remain (quorum is 2)", null),
+            StopReason.note(
+                "its free disk space was not checked",
+                "To check it, run this command with sudo on m1."),
+            StopReason.note(
+                "it is the leader",
+                "To avoid an election, move the leadership to m2 first (add your TLS flags):"
+                    + " `etcdctl --endpoints https://control-plane-1.example.com:2379 move-leader"
+                    + " 91bc3c398fb3c146`")));
+  }
 
-    assertThat(StopText.full(yes)).isEqualTo("yes: m1: 2 remain\nnote: it leads (move it)\n");
+  @Test
+  void noHasANextStep() {
+    assertGolden(
+        "can-stop-no.txt",
+        answer(
+            "m2",
+            StopVerdict.NO,
+            StopReason.no(
+                "1 of 3 voters would remain (quorum is 2), because m3 is not responding", null)));
+  }
+
+  @Test
+  void unknownHasANextStep() {
+    assertGolden(
+        "can-stop-unknown.txt",
+        answer(
+            "m2",
+            StopVerdict.UNKNOWN,
+            StopReason.unknown(
+                "the peer certificate of m3 could not be read: connection refused",
+                "Run this command on a member's node, or ask its sidecar with --sidecar.")));
+  }
+
+  @Test
+  void putsTheReasonsBelowLongNames() {
+    StopAnswer yes =
+        answer("m1", StopVerdict.YES, StopReason.note("it does not vote", null)).of("c".repeat(50));
+
+    assertThat(StopText.table(List.of(yes), PLAIN)).endsWith("m1      yes\n  it does not vote\n");
   }
 
   @Test
@@ -61,7 +108,8 @@ class StopTextTest {
         StopText.table(
             List.of(
                 answer("m1", StopVerdict.YES, leads).of("production-1"),
-                answer("-", StopVerdict.UNKNOWN, nobody).of("b")));
+                answer("-", StopVerdict.UNKNOWN, nobody).of("b")),
+            PLAIN);
 
     assertThat(table)
         .isEqualTo(

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.export.Explanations;
+import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplainTextTest {
 
@@ -19,41 +22,28 @@ class ExplainTextTest {
   }
 
   private static String result(Explanation explanation) {
-    return text(explanation, PLAIN).lines().toList().getLast();
+    return text(explanation, PLAIN).lines().toList().getFirst();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"critical", "unknown", "ok"})
+  void fitsOneScreen(String status) {
+    Explanation explanation =
+        switch (status) {
+          case "critical" -> Explanations.stalledLeader();
+          case "unknown" -> Explanations.open();
+          default -> Explanations.quiet();
+        };
+
+    Golden.assertFitsScreen(text(explanation, PLAIN));
+    Golden.assertMatches("explain-" + status + ".txt", text(explanation, PLAIN));
   }
 
   @Test
-  void shouldReadLikeThis() {
-    assertThat(text(Explanations.stalledLeader(), PLAIN))
-        .isEqualTo(
-            """
-            what was read
-              log            m1.log: 119000 lines of etcd
-              other          notes.zip is packed; unpack it
-
-            members
-              m1             2026-12-01 02:17:00 to 04:17:00; log, metrics each 15s
-              m2             2026-12-01 02:17:00 to 04:17:00; log
-              timing         heartbeat interval 100ms, election timeout 1s
-
-            2026-12-01 03:17:00 to 03:17:02 UTC: 1 election
-              culprit        m1, 97% sure: disk stalls
-              evidence       m1 had 3 slow fdatasyncs of up to 4.2s (m1.log:118004, the
-                             worst)
-              evidence       m1 had 3 slow fdatasyncs, the slowest over 4.1s
-                             (etcd_disk_wal_fsync_duration_seconds)
-              advice         Check who else writes to the disk of m1 or to its storage, and
-                             whether it is throttled or out of burst credits; then measure
-                             it at a quiet hour with etcd-probe disk --no-burst.
-              less likely    m2, CPU starved (6%)
-              course
-              03:17:00.000   m1 had 3 slow fdatasyncs of up to 4.2s
-              03:17:01.000   m2 became the leader
-              by 03:17:10    m1 had 3 slow fdatasyncs, the slowest over 4.1s
-                             and 12 more
-
-            EXPLAINED: m1 caused it: disk stalls
-            """);
+  void verboseAddsTheSourcesAndTheTimeline() {
+    Golden.assertMatches(
+        "explain-verbose.txt",
+        text(Explanations.stalledLeader(), new Style(false, true, 80, true)));
   }
 
   /** The confidence is that of both causes together. */
@@ -74,12 +64,12 @@ class ExplainTextTest {
   }
 
   @Test
-  void shouldSayInItsLastLineWhatItComesTo() {
+  void startsWithTheVerdict() {
     assertThat(result(Explanations.stalledLeader()))
-        .isEqualTo("EXPLAINED: m1 caused it: disk stalls");
+        .isEqualTo("CRITICAL  m1: disk stalls (97% sure)");
     assertThat(result(Explanations.open()))
-        .isEqualTo("OPEN: 1 incident, nobody can be named; surer with logs of m1");
-    assertThat(result(Explanations.quiet())).isEqualTo("QUIET: no incident in 2h");
+        .isEqualTo("UNKNOWN  1 incident, nobody can be named; surer with logs of m1");
+    assertThat(result(Explanations.quiet())).isEqualTo("OK  No incident in 2h");
   }
 
   @Test
@@ -106,7 +96,7 @@ class ExplainTextTest {
   void shouldNotLetAStrangerMoveTheCursor() {
     assertThat(text(Explanations.hostile(), PLAIN))
         .doesNotContainPattern("[\\p{Cntrl}&&[^\\n]]|\u202e");
-    assertThat(text(Explanations.hostile(), new Style(true, false, 40)))
+    assertThat(text(Explanations.hostile(), new Style(true, false, 40, true)))
         .doesNotContain("\u001b[2J");
   }
 }
