@@ -4,6 +4,7 @@ import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
@@ -78,7 +79,7 @@ public final class CanStopCommand extends ProbeCommand {
 
   private static final Set<String> OF_SIDECARS =
       Stream.concat(
-              Stream.of("--sidecar", "--purpose", "--wait", "--format"),
+              Stream.of("--sidecar", "--purpose", "--wait", "--format", "--verbose", "--no-color"),
               AccessOptions.CREDENTIALS.stream())
           .collect(Collectors.toUnmodifiableSet());
 

@@ -3,6 +3,7 @@ package io.etcdprobe.cli.explain;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.OutputFile;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "journalctl -u etcd --since -3h | etcd-probe explain -",
       "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
     },
-    options = {"--from", "--to", "--prometheus", "--output", "--format"})
+    options = {"--from", "--to", "--prometheus", "--output", "--format", "--verbose"})
 public final class ExplainCommand extends ProbeCommand {
 
   private static final String STANDARD_INPUT = "-";
@@ -123,7 +124,7 @@ public final class ExplainCommand extends ProbeCommand {
         DocumentType.EXPLAIN.write(explanation, file.stream());
         file.keep();
       }
-      format.get().print(explanation, Screen.style(noColor), ofZone, System.out);
+      format.get().print(explanation, display.style(), ofZone, System.out);
       if (System.out.checkError()) {
         throw new ProbeException(
             "cannot print the result because standard output is closed or full");

@@ -40,7 +40,7 @@ class CanStopUsageTest {
       delimiter = '|',
       value = {
         "--purpose=drain|--purpose: invalid value 'drain'. Use restart, reboot, defrag, remove or",
-        "--purpose=upgrade=4|--purpose: '4' is no version",
+        "--purpose=upgrade=4|--purpose: '4' is not a version",
         "--hold=1s|--hold must be between 30s and 1d.",
         "--hold=1m --release|--hold and --release cannot be used together",
         "--holder= --hold=1m|--holder is empty",

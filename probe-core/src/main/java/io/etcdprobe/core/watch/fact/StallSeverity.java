@@ -81,7 +81,7 @@ public record StallSeverity(
         : Severity.INFO;
   }
 
-  /** The consequence of the stalls, as the part of a sentence after a colon. */
+  /** Returns the consequence of the stalls, as a phrase that follows a comma. */
   public String meaning(Stalls stalls) {
     return switch (otherVoters) {
       case NONE -> "and every write waited that long";

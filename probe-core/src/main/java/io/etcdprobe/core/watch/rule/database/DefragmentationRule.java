@@ -156,7 +156,7 @@ public final class DefragmentationRule implements Rule {
     return longest;
   }
 
-  /** Names the requests made meanwhile that are late or unanswered. */
+  /** Names the kinds of requests that were late or timed out meanwhile. */
   private static String waiting(
       MemberWindow member, Defragmentation defragmentation, ClusterWindow cluster) {
     long late = cluster.timing(member).heartbeatNanos();
