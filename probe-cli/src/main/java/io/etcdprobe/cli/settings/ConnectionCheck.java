@@ -119,7 +119,9 @@ final class ConnectionCheck {
                       member.clientUrls().getFirst()));
         }
       }
-      if (!reply.reached() && !members.isEmpty() && accountedFor(members, replies)
+      if (!reply.reached()
+          && !members.isEmpty()
+          && accountedFor(members, replies)
           && !ask(List.of(reply.endpoint)).getFirst().reached()) {
         throw new ProbeException(
             "%s does not respond and is not a member of the cluster. Fix or remove it. The members are at %s."
@@ -230,6 +232,9 @@ final class ConnectionCheck {
     EtcdFinder.Found found = EtcdFinder.SYSTEM.at(url);
     if (found != null && found.obstacle() != null && !settings.given(ClusterOptions.CERT)) {
       return found.obstacle();
+    }
+    if (found != null && !url.secure() && ClientUrl.of(found.etcd().endpoint()).secure()) {
+      return url.authority() + " requires TLS. Use " + found.etcd().endpoint() + ".";
     }
     return "cannot connect to %s: %s.%s"
         .formatted(

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -154,14 +155,14 @@ final class EtcdFinder {
     return found.size() == 1 ? found.getFirst() : null;
   }
 
-
   /** Returns "peer" or "metrics" if a member on this machine listens at a URL for that, or null. */
   @Nullable String otherPort(ClientUrl endpoint) {
     for (EtcdProcess process : members()) {
       StartSettings settings = process.inOurNetwork() ? LocalMembers.settings(process) : null;
       for (String use : List.of("peer", "metrics")) {
         if (settings != null
-            && settings.urls("listen-" + use + "-urls").stream().anyMatch(url -> same(url, endpoint))) {
+            && settings.urls("listen-" + use + "-urls").stream()
+                .anyMatch(url -> same(url, endpoint))) {
           return use;
         }
       }
@@ -332,7 +333,7 @@ final class EtcdFinder {
             URI.create(url.toString()),
             data,
             dataDirectory(settings).equals(data) && Files.isWritable(directory) ? directory : null,
-            layout.logCommand(),
+            logCommand(layout),
             access,
             text(layout.settingsFile()) == null ? null : settings.reading().timing());
     boolean denied = running && url.secure() && access.certificate() == null;
@@ -343,6 +344,24 @@ final class EtcdFinder {
             ? "%s at %s requires TLS, and this user can't read its certificates. Run with sudo, or pass --cacert, --cert and --key."
                 .formatted(etcd.name(), url.authority())
             : null);
+  }
+
+  /** Falls back to the kubelet's log if etcd's pod has none, as when the pod was removed. */
+  private String logCommand(Layout layout) {
+    if (!layout.logCommand().contains(Layout.POD_LOGS)) {
+      return layout.logCommand();
+    }
+    try (DirectoryStream<Path> pods = Files.newDirectoryStream(path(Layout.POD_LOGS), "*_etcd-*")) {
+      if (pods.iterator().hasNext()) {
+        return layout.logCommand();
+      }
+    } catch (AccessDeniedException unknown) {
+      return layout.logCommand();
+    } catch (IOException noPods) {
+      // The kubelet has not started any pod.
+    }
+    return "journalctl -u %s -n 50"
+        .formatted(layout.name().equals("RKE2") ? "rke2-server" : "kubelet");
   }
 
   private static Layout layout(EtcdProcess process, @Nullable String data, StartSettings settings) {

@@ -24,8 +24,11 @@ record Layout(
     Map<String, String> defaults,
     String logCommand) {
 
+  /** The directory in which the kubelet keeps a directory of logs for each pod. */
+  static final String POD_LOGS = "/var/log/pods";
+
   /** Reads the kubelet's copy of the log, which needs neither crictl nor an API server. */
-  private static final String POD_LOG = "tail -n 50 /var/log/pods/%s_etcd-*/etcd/*.log";
+  private static final String POD_LOG = "tail -n 50 " + POD_LOGS + "/%s_etcd-*/etcd/*.log";
 
   private static final String UNIT_LOG = "journalctl -u etcd -n 50";
 

@@ -25,8 +25,7 @@ public final class LocalSettings {
   /**
    * Fills in the endpoint and the certificates that the user did not set.
    *
-   * @throws ProbeException if no endpoints are given, and the user must choose a member or grant a
-   *     permission. The settings are then unchanged
+   * @throws ProbeException if the user must choose a member, grant a permission or fix an endpoint
    */
   static void complete(Settings settings) throws ProbeException {
     complete(settings, EtcdFinder.SYSTEM);
@@ -89,7 +88,7 @@ public final class LocalSettings {
   }
 
   /** Uses the local certificates only if every given endpoint belongs to the local cluster. */
-  private static void completeGiven(Settings settings, EtcdFinder finder) {
+  private static void completeGiven(Settings settings, EtcdFinder finder) throws ProbeException {
     List<ClientUrl> others;
     try {
       others = new ArrayList<>(AccessOptions.uris(settings).stream().map(ClientUrl::of).toList());
@@ -108,24 +107,31 @@ public final class LocalSettings {
       return;
     }
     found = found == null ? finder.onlyTrusted() : found;
-    if (found != null
-        && ClientUrl.of(found.etcd().endpoint()).secure()
-        && maySendPassword(settings, found)
-        && (others.isEmpty() || areMembers(others, found.etcd()))) {
+    if (found == null
+        || !ClientUrl.of(found.etcd().endpoint()).secure()
+        || !maySendPassword(settings, found)) {
+      return;
+    }
+    List<MemberInfo> members = others.isEmpty() ? List.of() : members(found.etcd());
+    others.removeIf(url -> members.stream().anyMatch(member -> has(member.clientUrls(), url)));
+    if (others.isEmpty()) {
       settings.useCertificates(found.etcd());
+    } else if (settings.local() != null && !members.isEmpty() && !settings.impliesTls()) {
+      throw new ProbeException(
+          others.getFirst().authority()
+              + " is not in the local cluster's member list, so the local certificates were not"
+              + " used. Fix or remove it, or pass --cacert, --cert and --key.");
     }
   }
 
-  /** Asks the local member whether all URLs are client URLs of its cluster. */
-  private static boolean areMembers(List<ClientUrl> urls, LocalEtcd etcd) {
+  /** Asks the local member for the members of its cluster; returns none if that fails. */
+  private static List<MemberInfo> members(LocalEtcd etcd) {
     try (MemberSources sources = new MemberSources(etcd.access(), TIMEOUT);
         MemberSource local = sources.source(etcd.endpoint())) {
       List<MemberInfo> members = local.members().answer();
-      return members != null
-          && urls.stream()
-              .allMatch(url -> members.stream().anyMatch(each -> has(each.clientUrls(), url)));
+      return members == null ? List.of() : members;
     } catch (AccessException unusable) {
-      return false;
+      return List.of();
     }
   }
 

@@ -27,7 +27,8 @@ class EtcdFinderIT {
 
   private static final String KUBEADM_PKI = "/etc/kubernetes/pki/etcd/";
   private static final String KUBEADM =
-      "etcd --data-dir=/var/lib/etcd --listen-client-urls=https://127.0.0.1:2379,https://192.0.2.9:2379"
+      "etcd --data-dir=/var/lib/etcd"
+          + " --listen-client-urls=https://127.0.0.1:2379,https://192.0.2.9:2379"
           + " --cert-file=%1$sserver.crt --key-file=%1$sserver.key --trusted-ca-file=%1$sca.crt"
               .formatted(KUBEADM_PKI);
 
@@ -61,7 +62,8 @@ class EtcdFinderIT {
     LocalEtcd etcd = find();
 
     assertThat(etcd.summary())
-        .isEqualTo("Found etcd (kubeadm) at https://127.0.0.1:2379, data in " + at("/var/lib/etcd"));
+        .isEqualTo(
+            "Found etcd (kubeadm) at https://127.0.0.1:2379, data in " + at("/var/lib/etcd"));
     assertThat(etcd.access().trustedCa()).isEqualTo(at(KUBEADM_PKI + "ca.crt"));
     assertThat(etcd.access().key()).isEqualTo(at(KUBEADM_PKI + "healthcheck-client.key"));
     assertThat(etcd.usableWalDirectory()).isEqualTo(at("/var/lib/etcd"));
@@ -212,6 +214,9 @@ class EtcdFinderIT {
 
     assertThat(find().summary())
         .isEqualTo("Found etcd (kubeadm), not running, data in " + at("/mnt/etcd"));
+    assertThat(find().logCommand()).as("without a pod").isEqualTo("journalctl -u kubelet -n 50");
+    write("/var/log/pods/kube-system_etcd-n1_5f3a/etcd/0.log", "");
+    assertThat(find().logCommand()).startsWith("tail -n 50 /var/log/pods/kube-system_etcd-");
   }
 
   @Test
@@ -267,7 +272,8 @@ class EtcdFinderIT {
     chmod(at("/srv/home"), "rwxrwxrwx");
     chmod(at("/srv/home/data"), "rwxrwxrwx");
 
-    assertThat(Files.isSameFile(Objects.requireNonNull(find().usableWalDirectory()), at("/srv/home")))
+    assertThat(
+            Files.isSameFile(Objects.requireNonNull(find().usableWalDirectory()), at("/srv/home")))
         .isTrue();
   }
 
@@ -344,7 +350,9 @@ class EtcdFinderIT {
         """);
   }
 
-  /** Writes a process that shares our root, and has a database open unless {@code data} is empty. */
+  /**
+   * Writes a process that shares our root, and has a database open unless {@code data} is empty.
+   */
   private void process(int pid, int uid, String line, String environment, String data)
       throws IOException {
     String process = "/proc/" + pid;
@@ -357,7 +365,9 @@ class EtcdFinderIT {
     if (!data.isEmpty()) {
       Files.createDirectories(at(data + "/member/wal"));
       link(process + "/fd/8", data + "/member/snap/db");
-      link(process + "/fd/9", data + "/member/wal/" + "0".repeat(16) + "-" + "0".repeat(16) + ".wal");
+      link(
+          process + "/fd/9",
+          data + "/member/wal/" + "0".repeat(16) + "-" + "0".repeat(16) + ".wal");
     }
   }
 

@@ -117,6 +117,22 @@ class LocalEtcdIT {
 
   @Concurrent
   @Test
+  void usesTheLocalKeyOnlyForMembersOfTheLocalCluster() throws Exception {
+    String script =
+        """
+        "$@" sidecar --check-config --endpoints=192.0.2.1:2379 | grep '^key'
+        set -- "$@" top --endpoints=127.0.0.1:2379,192.0.2.2:2379
+        """;
+
+    Result result = start(rke2() + script).await();
+
+    assertThat(result.out()).as(result.err()).contains("/tls/etcd/server-client.key");
+    assertThat(result.status()).isEqualTo(3);
+    assertThat(result.err()).contains("192.0.2.2:2379 is not in the local cluster's member list");
+  }
+
+  @Concurrent
+  @Test
   void namesAPeerPort() throws Exception {
     String peer = EtcdCluster.shared(EtcdBuild.onPath()).member(0).flag("--listen-peer-urls");
 
@@ -134,7 +150,7 @@ class LocalEtcdIT {
     Files.writeString(
         Files.createDirectories(files.resolve("db/etcd")).resolve("config"),
         """
-        advertise-client-urls: https://127.0.0.1:2379
+        advertise-client-urls: https://127.0.0.1:2379,https://192.0.2.1:2379
         client-transport-security:
           cert-file: %1$s/tls/etcd/server-client.crt
           client-cert-auth: true
