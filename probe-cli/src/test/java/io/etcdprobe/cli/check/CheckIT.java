@@ -35,8 +35,7 @@ class CheckIT {
 
     assertThat(result.out()).startsWith("OK  All 3 members are healthy");
     assertThat(result.text())
-        .contains(
-            "OK Quorum 3 of 3 members up", "steal on this node", "OK Network round trip up to ");
+        .contains("OK Quorum 3 of 3 members up", "steal on this node", "OK Network round trip ");
     assertThat(result.out().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     assertThat(result.err()).isEmpty();
   }

@@ -209,12 +209,17 @@ class WatchIT {
         "ETCDCTL_CERT=/no/such|the certificate /no/such needs its key file",
         "ETCDCTL_USER=me|ETCDCTL_USER: also needs ETCDCTL_PASSWORD or --password-file",
         "ETCDCTL_CACERT=/no/such|ETCDCTL_CACERT: ",
-        "ETCDCTL_USER=:hunter2|ETCDCTL_USER: names no user"
+        "ETCDCTL_USER=:hunter2|ETCDCTL_USER: the user name is empty"
       })
   void shouldNameTheVariableOfEtcdctlThatCannotBeUsed(String variable, String reason)
       throws Exception {
     Result result =
-        ProbeProcess.start(scratch, List.of("env", "ETCDCTL_ENDPOINTS=127.0.0.1:1", variable), "check", "--duration=1s").await();
+        ProbeProcess.start(
+                scratch,
+                List.of("env", "ETCDCTL_ENDPOINTS=127.0.0.1:1", variable),
+                "check",
+                "--duration=1s")
+            .await();
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.errLines()).hasSize(1);
