@@ -42,6 +42,6 @@ import picocli.CommandLine.Command;
     examples = {
       "sudo etcd-probe check # check this node and its cluster",
       "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",
-      "sudo etcd-probe disk /var/lib/etcd # test a disk for etcd"
+      "etcd-probe demo # try it without a cluster"
     })
 final class EtcdProbe {}

@@ -42,7 +42,7 @@ class HelpTest {
 
   private static final Pattern OTHER_NAMES =
       Pattern.compile(
-          "--(.*-for|for|time|runtime|once|json|out|file|clusters|endpoint|color|.*colour)");
+          "--(.*-for|for|time|runtime|once|live|json|out|file|clusters|endpoint|color|.*colour)");
 
   private static final Map<String, String> STATUS_WORDS =
       Map.of("0", "OK", "1", "WARNING", "2", "CRITICAL", "3", "UNKNOWN", "75", "temporary");
@@ -127,6 +127,9 @@ class HelpTest {
     });
     assertThat(options.get("-o")).isSameAs(options.get("--output"));
     assertThat(options.get("-v")).isSameAs(options.get("--verbose"));
+    if (options.containsKey("--format") && !name.endsWith("report")) {
+      assertThat(options).containsKeys("--verbose", "--no-color");
+    }
     if (options.containsKey("--endpoints")) {
       assertThat(options).containsKeys("--config", "--cacert", "--cert", "--key", "--timeout");
     }

@@ -134,10 +134,10 @@ class LauncherIT {
     try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
       opened.setLength(0);
     }
-    refused(run(Map.of(), launcher(), "--version"), name, "unpack the distribution again");
+    refused(run(Map.of(), launcher(), "--version"), name, "Unpack the distribution again.");
 
     Files.delete(file);
-    refused(run(Map.of(), launcher(), "--version"), name, "unpack the distribution again");
+    refused(run(Map.of(), launcher(), "--version"), name, "Unpack the distribution again.");
   }
 
   @ParameterizedTest
@@ -298,7 +298,7 @@ class LauncherIT {
 
     // The shell itself may have said something before.
     assertThat(said.err)
-        .endsWith("etcd-probe: the working directory no longer exists; change to another one\n");
+        .endsWith("etcd-probe: the working directory no longer exists. Change to another one.\n");
     assertThat(said.out).isEmpty();
     assertThat(said.status).isEqualTo(UNKNOWN);
   }

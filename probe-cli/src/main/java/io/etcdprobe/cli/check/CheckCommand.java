@@ -134,7 +134,7 @@ public final class CheckCommand extends ProbeCommand {
       allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
     }
     if (duration != null && duration.isZero()) {
-      throw new UsageException("--duration 0 measures nothing. Try 10s.");
+      throw new UsageException("--duration must be more than 0, for example 10s.");
     }
     if (duration != null) {
       new OutputAudience(format.get())

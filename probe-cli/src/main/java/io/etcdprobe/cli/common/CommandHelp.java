@@ -1,7 +1,6 @@
 package io.etcdprobe.cli.common;
 
 import java.lang.annotation.ElementType;
-import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -12,7 +11,6 @@ import java.lang.annotation.Target;
  * <p>{@code --help} also shows the command's description up to its first empty line, and the first
  * line of each option's description. {@code --help-all} and the man page show everything.
  */
-@Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface CommandHelp {

@@ -3,5 +3,4 @@ package io.etcdprobe.cli.common;
 import java.util.concurrent.Callable;
 
 /** A command that returns its exit status. */
-@CommandHelp(examples = {})
 public abstract class ProbeCommand implements Callable<Integer> {}

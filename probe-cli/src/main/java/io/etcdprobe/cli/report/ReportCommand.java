@@ -103,6 +103,6 @@ public final class ReportCommand extends ProbeCommand {
         return path;
       }
     }
-    throw new UsageException("there are too many reports in this directory; give --output FILE");
+    throw new UsageException("there are too many reports in this directory. Pass --output FILE.");
   }
 }

@@ -101,7 +101,7 @@ public final class TopCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     if (length != null && length.isZero()) {
-      throw new UsageException("--duration: 0 counts nothing; give for example 10s");
+      throw new UsageException("--duration must be more than 0, for example 10s.");
     }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");

@@ -52,7 +52,7 @@ public final class ClusterArguments {
 
   WatchOptions options(List<URI> endpoints, Duration interval) throws UsageException {
     if (cluster.given().getOrDefault(ClusterOptions.CANARY_KEY, "-").isEmpty()) {
-      throw new UsageException("--canary-key is empty; give a key");
+      throw new UsageException("--canary-key is empty. Pass a key, or remove the option.");
     }
     return new WatchOptions(
         endpoints,

@@ -149,7 +149,7 @@ class TopIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--duration=0s|--duration: 0 counts nothing; give for example 10s",
+        "--duration=0s|--duration must be more than 0, for example 10s.",
         "--duration=3|'3' has no unit",
         "--endpoints=127.0.0.1:1|cannot connect to 127.0.0.1:1: connection refused",
         "--endpoints=ftp://a:1|--endpoints: ",
