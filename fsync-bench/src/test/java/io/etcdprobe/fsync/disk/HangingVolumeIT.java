@@ -2,7 +2,9 @@ package io.etcdprobe.fsync.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
@@ -65,8 +67,8 @@ class HangingVolumeIT {
       }
 
       assertThat(report.verdict().status()).isEqualTo(Status.CRITICAL);
-      assertThat(report.verdict().summary())
-          .contains("in WAL segment cut: ", "long enough to trigger an election");
+      assertThat(report.verdict().summary()).contains("long enough to trigger an election");
+      assertThat(report.stalls()).extracting(Stall::phase).contains(Phase.SEGMENT_CUT);
     }
   }
 

@@ -3,10 +3,13 @@ package io.etcdprobe.fsync.disk;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
+import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.Verdict;
 import io.etcdprobe.core.disk.WritePattern;
@@ -84,12 +87,13 @@ class MeasuredRunTest {
       running.join();
       assertThat(disk.closed).as("closed while it is used").isFalse();
 
-      Verdict verdict =
+      DiskReport report =
           new ReportBuilder(options, "test", TARGET, List.of(), measurement, noise)
-              .build(workload, null, null)
-              .verdict();
+              .build(workload, null, null);
+      Verdict verdict = report.verdict();
       assertThat(verdict.status()).isEqualTo(Status.CRITICAL);
       assertThat(verdict.summary()).contains("long enough to trigger an election");
+      assertThat(report.stalls()).extracting(Stall::phase).contains(Phase.BACKEND_COMMIT);
     } finally {
       disk.released.countDown();
     }

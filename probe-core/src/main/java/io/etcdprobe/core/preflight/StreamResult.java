@@ -7,11 +7,11 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import org.HdrHistogram.Histogram;
 
 /**
- * Messages over one long TCP connection with the traffic of rafthttp. H is the heartbeat interval.
+ * Messages over one long TCP connection with the traffic of rafthttp.
  *
  * @param sent messages that were due before it ended
  * @param answered those that were answered
- * @param lateHeartbeat answered more than H after they were due, or not at all
+ * @param lateHeartbeat answered more than one heartbeat interval after they were due, or not at all
  * @param lateTwoHeartbeats the same for two heartbeat intervals
  * @param lateElection the same for a delay that can trigger an election
  * @param longestSilenceNanos longest time without an answer while one was due, nanoseconds

@@ -27,18 +27,6 @@ public final class ForecastText {
         : "needs a run of at least " + LatencyText.of(MIN_NANOS);
   }
 
-  /** Returns whether the run was long enough for a forecast. */
-  public static boolean isUseful(DiskReport report) {
-    return report.forecast() != null && report.workload().measuredNanos() >= MIN_NANOS;
-  }
-
-  /** Returns the etcd flags that would tolerate the stalls, with the reason. */
-  static String timing(Forecast forecast) {
-    ElectionTiming advised = forecast.advice().timing();
-    return (advised == null ? "" : CommandText.etcdFlags(advised) + ": ")
-        + forecast.advice().reason();
-  }
-
   static String of(Forecast forecast, ElectionTiming timing) {
     String watched = LatencyText.of(forecast.exposureNanos());
     if (forecast.stalls() == 0) {
@@ -66,6 +54,18 @@ public final class ForecastText {
       text.append(losses(forecast)).append(", ");
     }
     return text.append(lost(forecast.lostWriteSecondsPerDay())).toString();
+  }
+
+  /** Returns whether the run was long enough for a forecast. */
+  public static boolean isUseful(DiskReport report) {
+    return report.forecast() != null && report.workload().measuredNanos() >= MIN_NANOS;
+  }
+
+  /** Returns the etcd flags that would tolerate the stalls, with the reason. */
+  static String timing(Forecast forecast) {
+    ElectionTiming advised = forecast.advice().timing();
+    return (advised == null ? "" : CommandText.etcdFlags(advised) + ": ")
+        + forecast.advice().reason();
   }
 
   private static String late(PerDay late) {

@@ -99,7 +99,7 @@ public final class PreflightSummary {
   public static String next(PreflightReport report) {
     Optional<PathCheck> main = mainProblem(report).map(Problem::check);
     String advice =
-        main.map(PathCheck::advice)
+        main.flatMap(check -> Optional.ofNullable(check.advice()))
             .orElse(report.complete() ? "" : "Run again, and let it finish.");
     // Longer timeouts fix only latency. For any other problem they would hide the cause.
     boolean latency = main.map(check -> check.name() == PathCheck.Name.RTT).orElse(true);
