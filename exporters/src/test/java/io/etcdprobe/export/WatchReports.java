@@ -261,13 +261,11 @@ public final class WatchReports {
         Cause.DISK_STALL,
         Severity.CRITICAL,
         NOW.minusSeconds(42),
-        "an fdatasync of the WAL stood still for at least 1.02s; beyond (E-1)H = 900ms a leader"
-            + " may lose its leadership",
+        "fsync took 1.02s on the leader, long enough to trigger an election (900ms)",
         List.of(
             new Evidence("slowest_fsync_seconds", 1.02, "etcd_disk_wal_fsync_duration_seconds"),
-            new Evidence("limit_seconds", 0.9, "(E-1)H")),
-        "move the leadership away (etcdctl move-leader), then look at what else writes to m2's"
-            + " disk: iostat -x 1, and etcd-probe disk on that host");
+            new Evidence("limit_seconds", 0.9, "timing")),
+        "Find what else uses the disk on m2: `sudo etcd-probe watch`");
   }
 
   /** A member does not answer. */

@@ -288,10 +288,10 @@ class ReportTest {
 
   @Test
   void shouldRefuseWhatItCannotShow() {
-    assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/watch/v1\"}"))
+    assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/top/v1\"}"))
         .isInstanceOf(ResultException.class)
         .hasMessageStartingWith(
-            "a report does not show etcd-probe/watch/v1; give a file that --output");
+            "a report does not show etcd-probe/top/v1; give a file that --output");
     assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/preflight/v2\"}"))
         .hasMessageStartingWith("a later etcd-probe wrote it (etcd-probe/preflight/v2");
     assertThatThrownBy(() -> read("{\"jobs\":[]}")).hasMessageStartingWith("it is no result");

@@ -3,8 +3,8 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.export.text.SpellingSuggestion;
 import io.etcdprobe.watch.client.access.Access;
-import io.etcdprobe.watch.client.access.FileOpener;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.FileOpener;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,6 +207,19 @@ public final class Settings {
         || given(ClusterOptions.CERT)
         || given(ClusterOptions.SERVER_NAME)
         || given(ClusterOptions.USER);
+  }
+
+  /** Returns the certificate and key files in use, by the names of etcdctl's variables. */
+  public Map<String, String> etcdctlCertificates() {
+    Map<String, String> variables = new HashMap<>();
+    for (Setting<?> setting :
+        List.of(ClusterOptions.CACERT, ClusterOptions.CERT, ClusterOptions.KEY)) {
+      SettingValue value = get(setting);
+      if (value != null) {
+        variables.put(EtcdctlVariables.name(setting), value.text());
+      }
+    }
+    return variables;
   }
 
   /** Returns whether the user named endpoints, by an option, a file or a variable. */

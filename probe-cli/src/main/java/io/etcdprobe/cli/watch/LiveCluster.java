@@ -1,18 +1,18 @@
 package io.etcdprobe.cli.watch;
 
-import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.settings.LocalEndpoint;
+import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A running watch with its connections and local readers, for {@code watch} and {@code check}. */
@@ -22,10 +22,12 @@ public final class LiveCluster implements AutoCloseable {
   private final MemberSources sources;
   private final @Nullable LocalMachine machine;
   private final Watch watch;
+  private final Map<String, String> etcdctl;
 
   private LiveCluster(WatchOptions options, MemberSources sources, Settings settings) {
     this.options = options;
     this.sources = sources;
+    this.etcdctl = settings.etcdctlCertificates();
     options.endpoints().forEach(endpoint -> sources.source(endpoint).close());
     URI first = options.endpoints().getFirst();
     machine = settings.isLocal(first) ? new LocalMachine(first) : null;
@@ -96,7 +98,12 @@ public final class LiveCluster implements AutoCloseable {
 
   /** Evaluates the rules now. Findings about this machine name the processes that load it. */
   public WatchReport judge() {
-    WatchReport report = watch.judge();
+    WatchReport judged = watch.judge();
+    WatchReport report =
+        judged.withFindings(
+            judged.findings().stream()
+                .map(found -> found.withAdvice(EtcdctlTls.complete(found.advice(), etcdctl)))
+                .toList());
     return machine == null ? report : machine.complete(report, watch.localMember());
   }
 

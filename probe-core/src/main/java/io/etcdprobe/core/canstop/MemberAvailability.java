@@ -1,6 +1,7 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.common.text.ShellWord;
+import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.watch.member.PeerCertificate;
 import io.etcdprobe.core.watch.member.V2Store;
 import java.time.Instant;
@@ -126,7 +127,7 @@ public record MemberAvailability(
         ? ": `etcdctl " + arguments + "`"
         : "%s: `etcdctl --endpoints %s %s`"
             .formatted(
-                urls.getFirst().startsWith("https") ? " (add your TLS flags)" : "",
+                urls.getFirst().startsWith("https") ? EtcdctlTls.REMINDER : "",
                 ShellWord.of(urls.getFirst()),
                 arguments);
   }

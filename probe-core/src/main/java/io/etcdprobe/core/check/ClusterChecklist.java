@@ -19,6 +19,7 @@ import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
+import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.member.ApiServer;
 import java.time.Duration;
 import java.util.Collections;
@@ -144,14 +145,18 @@ public record ClusterChecklist(
   }
 
   private String nextWithoutProblem() {
-    if (!unconfirmed.isEmpty() || watch.status() == UNKNOWN) {
+    if (!unconfirmed.isEmpty() || slowFsync() || watch.status() == UNKNOWN) {
       return "Run the same command with --duration 1m, to check for longer.";
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
       return "To see the disks, pass --metrics-endpoints, or run on each member: `sudo etcd-probe"
           + " check`";
     }
-    return watch.findings().stream().findFirst().map(Finding::advice).orElse("");
+    return watch.findings().stream()
+        .filter(found -> found.cause().permanent())
+        .findFirst()
+        .map(Finding::advice)
+        .orElse("");
   }
 
   private String subject(String place) {
@@ -249,6 +254,9 @@ public record ClusterChecklist(
       return new Item(Topic.DISK, UNKNOWN, "not visible from here (no access to the metrics)");
     }
     String p99 = latencies(MemberReport.DISK);
+    if (slowFsync()) {
+      return new Item(Topic.DISK, UNKNOWN, "not confirmed: fsync p99 " + p99 + " (limit 10ms)");
+    }
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
         Topic.DISK,
@@ -256,6 +264,13 @@ public record ClusterChecklist(
         (p99.isEmpty() ? "no slow fsync (too few writes for a p99)" : "fsync p99 " + p99)
             + (free == null ? "" : "; " + FigureText.bytes(free) + " free")
             + (unseen.isEmpty() ? "" : "; not visible from here: " + String.join(", ", unseen)));
+  }
+
+  /** Returns whether a p99 is over etcd's limit, which alone is too little for a finding. */
+  private boolean slowFsync() {
+    return responding()
+        .anyMatch(member ->
+            member.latency().getOrDefault(MemberReport.DISK, 0L) > WalSyncs.SLOW_SECONDS * 1e9);
   }
 
   private Item cpu() {

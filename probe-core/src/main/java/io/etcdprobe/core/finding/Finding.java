@@ -67,6 +67,11 @@ public record Finding(
         member, cause, severity, since, text + ". " + sentence, impact, evidence, advice, others);
   }
 
+  /** Returns the same finding with other advice. */
+  public Finding withAdvice(String steps) {
+    return new Finding(member, cause, severity, since, text, impact, evidence, steps, contributors);
+  }
+
   /** Returns the same finding with this description of what clients feel. */
   public Finding withImpact(String felt) {
     return new Finding(member, cause, severity, since, text, felt, evidence, advice, contributors);

@@ -289,7 +289,7 @@ final class ClusterMembers {
     return tracker.membership(listed(), members, now);
   }
 
-  /** The latest alarms of the cluster; empty if they are too old. */
+  /** The latest alarms of the cluster; empty if they are too old, or were disarmed since. */
   List<Alarm> alarms(long now) {
     ReadResult<List<Alarm>> latest = null;
     for (WatchedMember member : watched()) {
@@ -302,7 +302,17 @@ final class ClusterMembers {
         latest = outcome;
       }
     }
-    return latest == null || latest.answer() == null ? List.of() : latest.answer();
+    return latest == null || latest.answer() == null || wroteAfter(latest.endNanos())
+        ? List.of()
+        : latest.answer();
+  }
+
+  /** Returns whether a test write succeeded after this time. An alarm would have blocked it. */
+  private boolean wroteAfter(long nanos) {
+    return watched().stream()
+        .filter(member -> !member.foreign())
+        .map(member -> member.puts.latest())
+        .anyMatch(put -> put != null && put.ok() && put.startNanos() - nanos > 0);
   }
 
   /** Endpoints that are not a member's, and listed members that are not watched. */

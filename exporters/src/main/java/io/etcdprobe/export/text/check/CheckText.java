@@ -11,6 +11,8 @@ import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.disk.DiskText;
 import io.etcdprobe.export.text.watch.WatchText;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Renders the result of {@code check}: the verdict, the checklist, the impact and the next step.
@@ -20,12 +22,23 @@ public final class CheckText {
   /** A screen of 24 lines, less one for the prompt. */
   private static final int SCREEN_LINES = 23;
 
-  private static final int MOST_LINES_PER_ITEM = 4;
+  /**
+   * How much room the checklist gets.
+   *
+   * @param linesPerItem longer texts are shortened
+   * @param listsOk whether each OK row has its own line, or all share one
+   */
+  private record Layout(int linesPerItem, boolean listsOk) {}
+
+  /** From the most detailed to the shortest. Problems and commands are the last to lose room. */
+  private static final List<Layout> LAYOUTS =
+      List.of(
+          new Layout(4, true), new Layout(4, false), new Layout(3, false), new Layout(2, false));
 
   private CheckText() {}
 
   /**
-   * Writes the result. Unless the style is verbose, long rows are shortened until it fits a screen.
+   * Writes the result. Unless the style is verbose, the checklist is shortened to fit one screen.
    *
    * @param zone the reader's time zone
    * @throws java.io.UncheckedIOException if {@code out} fails
@@ -33,24 +46,26 @@ public final class CheckText {
   public static void render(CheckReport report, Style style, ZoneId zone, Appendable out) {
     Page page = new Page(out, style);
     if (style.verbose()) {
-      summary(report, page, Integer.MAX_VALUE);
+      summary(report, page, new Layout(Integer.MAX_VALUE, true));
       details(report, page, zone);
       return;
     }
-    int lines = MOST_LINES_PER_ITEM;
-    while (lines > 1 && height(report, style, lines) > SCREEN_LINES) {
-      lines--;
-    }
-    summary(report, page, lines);
+    summary(
+        report,
+        page,
+        LAYOUTS.stream()
+            .filter(layout -> fits(report, style, layout))
+            .findFirst()
+            .orElse(LAYOUTS.getLast()));
   }
 
-  private static long height(CheckReport report, Style style, int linesPerItem) {
+  private static boolean fits(CheckReport report, Style style, Layout layout) {
     StringBuilder text = new StringBuilder();
-    summary(report, new Page(text, style), linesPerItem);
-    return text.toString().lines().count();
+    summary(report, new Page(text, style), layout);
+    return text.toString().lines().count() <= SCREEN_LINES;
   }
 
-  private static void summary(CheckReport report, Page page, int linesPerItem) {
+  private static void summary(CheckReport report, Page page, Layout layout) {
     page.verdict(report.status(), report.headline() + ".");
     page.blank();
     page.text(report.subject() + ".");
@@ -59,26 +74,36 @@ public final class CheckText {
         report.items().stream().mapToInt(item -> item.status().name().length()).max().orElse(0);
     int topicColumns =
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
+    List<String> merged = new ArrayList<>();
     for (Item item : report.items()) {
-      String status = TextWidth.padded(item.status().name(), statusColumns);
+      if (item.status() == WatchStatus.OK && !layout.listsOk()) {
+        merged.add(item.topic().title());
+        continue;
+      }
       String topic = "  " + TextWidth.padded(item.topic().title(), topicColumns);
-      int columns = 2 + status.length() + topic.length();
-      // Notes must not take the room that problems need.
-      int lines =
-          item.status() == WatchStatus.OK && !page.style().verbose()
-              ? Math.max(1, linesPerItem - 1)
-              : linesPerItem;
+      int columns = 2 + statusColumns + topic.length();
       page.beside(
-          "  " + page.style().status(item.status(), status) + topic,
+          status(item.status(), statusColumns, page) + topic,
           columns,
           2,
-          shortened(item.text(), page.style().width() - columns - 2, lines));
+          shortened(item.text(), page.style().width() - columns - 2, layout.linesPerItem()));
+    }
+    if (!merged.isEmpty()) {
+      page.beside(
+          status(WatchStatus.OK, statusColumns, page),
+          2 + statusColumns,
+          2,
+          String.join(", ", merged));
     }
     if (!report.impact().isEmpty() || !report.next().isEmpty()) {
       page.blank();
     }
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
+  }
+
+  private static String status(WatchStatus status, int columns, Page page) {
+    return "  " + page.style().status(status, TextWidth.padded(status.name(), columns));
   }
 
   /** Drops words from the end until the text takes at most so many lines. */

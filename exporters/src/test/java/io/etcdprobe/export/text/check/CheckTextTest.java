@@ -12,7 +12,9 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
+import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +133,19 @@ class CheckTextTest {
   }
 
   @Test
+  void doesNotMarkADiskOkWhoseP99IsOverTheLimit() {
+    MemberReport slow =
+        RecordBuilder.from(WatchReports.member("m1"))
+            .with("latency", Map.of(MemberReport.DISK, 32_000_000L))
+            .build();
+
+    assertThat(cluster(WatchReports.report("m1", List.of(slow), List.of())).items())
+        .contains(
+            new Item(
+                Topic.DISK, WatchStatus.UNKNOWN, "not confirmed: fsync p99 32ms (limit 10ms)"));
+  }
+
+  @Test
   void doesNotPassAMachineWithoutADiskMeasurement() {
     assertThat(machine(Reports.empty(), true).status()).isEqualTo(WatchStatus.UNKNOWN);
   }
@@ -148,6 +164,39 @@ class CheckTextTest {
     CheckReport report = cluster(WatchReports.hostile());
 
     assertThat(render(report, SCREEN).replace("\n", "")).doesNotContainPattern("\\p{C}");
+  }
+
+  @Test
+  void mergesOkRowsToMakeRoomForCommands() {
+    Map<String, String> files =
+        Map.of(
+            "ETCDCTL_CACERT",
+            "/etc/kubernetes/pki/etcd/ca.crt",
+            "ETCDCTL_CERT",
+            "/etc/kubernetes/pki/etcd/client.crt",
+            "ETCDCTL_KEY",
+            "/etc/my keys/client.key");
+    String advice =
+        EtcdctlTls.complete(
+            "Compact"
+                + EtcdctlTls.REMINDER
+                + ": `etcdctl compact 7` "
+                + "Then: `etcdctl defrag` ".repeat(3),
+            files);
+    Finding finding =
+        new Finding(
+            "m1", Cause.ALARM, Severity.CRITICAL, WatchReports.NOW, "NOSPACE", List.of(), advice);
+
+    String text =
+        render(
+            cluster(
+                WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding))),
+            SCREEN);
+
+    Golden.assertFitsScreen(text);
+    assertThat(text)
+        .contains("Quorum, Disk, CPU", "ETCDCTL_KEY='/etc/my keys/client.key'", "Compact:")
+        .doesNotContain("TLS flags");
   }
 
   @Test

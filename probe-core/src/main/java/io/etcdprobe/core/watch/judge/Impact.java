@@ -213,7 +213,8 @@ final class Impact {
   private String latency() {
     long write = writeNanos();
     String where = member == null ? "" : " through " + via();
-    if (write == 0) {
+    // The median says nothing about single stalls.
+    if (write == 0 || cause == Cause.DISK_STALL) {
       return "Requests%s are delayed whenever this happens.".formatted(where);
     }
     boolean all =

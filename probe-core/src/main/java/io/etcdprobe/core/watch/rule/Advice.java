@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule;
 
 import io.etcdprobe.core.common.text.ShellWord;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.EtcdctlTls;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.WalHang;
@@ -49,7 +50,7 @@ public final class Advice {
   /** Returns a reminder for the sentence before the first etcdctl command; empty without TLS. */
   public static String tls(ClusterWindow cluster) {
     return cluster.members().stream().anyMatch(member -> member.endpoint().startsWith("https"))
-        ? " (add your TLS flags)"
+        ? EtcdctlTls.REMINDER
         : "";
   }
 
