@@ -13,35 +13,76 @@ import io.etcdprobe.cli.reference.ManualCommand;
 import io.etcdprobe.cli.report.ReportCommand;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
+import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.watch.DemoCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command itself; it always needs a subcommand. */
 @Command(
     name = "etcd-probe",
     description = {"Find out whether a disk, CPU or network problem will take etcd down."},
-    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"},
-    subcommands = {
-      CheckCommand.class,
-      WatchCommand.class,
-      TopCommand.class,
-      DemoCommand.class,
-      ExplainCommand.class,
-      DiskCommand.class,
-      CompareCommand.class,
-      PreflightCommand.class,
-      CanStopCommand.class,
-      SidecarCommand.class,
-      ReportCommand.class,
-      IopingHelp.class,
-      CompletionCommand.class,
-      ManualCommand.class
-    })
+    exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
 @CommandHelp(
     examples = {
       "sudo etcd-probe check # check this node and its cluster",
       "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",
       "etcd-probe demo # try it without a cluster"
     })
-final class EtcdProbe {}
+final class EtcdProbe {
+
+  /** In the order of the help. */
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          CheckCommand.class,
+          WatchCommand.class,
+          TopCommand.class,
+          DemoCommand.class,
+          ExplainCommand.class,
+          DiskCommand.class,
+          CompareCommand.class,
+          PreflightCommand.class,
+          CanStopCommand.class,
+          SidecarCommand.class,
+          ReportCommand.class,
+          IopingHelp.class,
+          CompletionCommand.class,
+          ManualCommand.class);
+
+  /** These describe all commands, so they need them all. */
+  private static final Set<String> REFERENCES = Set.of("completion", "manual");
+
+  private EtcdProbe() {}
+
+  /** Returns a parser for all commands. */
+  static CommandLine parser() {
+    return parser(COMMANDS);
+  }
+
+  /**
+   * Returns a parser for arguments that start with this word. If the word is a command, the others
+   * are left out, because reading their annotations is slow.
+   */
+  static CommandLine parser(String firstWord) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(type ->
+                Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(firstWord))
+            .toList();
+    return parser(named.isEmpty() || REFERENCES.contains(firstWord) ? COMMANDS : named);
+  }
+
+  private static CommandLine parser(List<Class<?>> commands) {
+    CommandLine root = new CommandLine(new EtcdProbe());
+    // picocli applies a model transformer only in the constructor of a CommandLine.
+    commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
+    Help.addOptionsTo(root.getCommandSpec());
+    return root.setCaseInsensitiveEnumValuesAllowed(true)
+        // A directory may be called @backup, and a file's content must not appear in a message.
+        .setExpandAtFiles(false);
+  }
+}

@@ -89,7 +89,7 @@ public final class Main {
       out.println(Version.text());
       return ExitStatus.OK;
     }
-    CommandLine root = commands();
+    CommandLine root = EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]);
     Invocation invocation;
     try {
       invocation = Invocation.of(root.getCommandSpec(), List.of(arguments));
@@ -113,15 +113,6 @@ public final class Main {
           case VERSION -> Version.text() + "\n";
         });
     return runs ? ExitStatus.UNKNOWN : ExitStatus.OK;
-  }
-
-  /** Returns the parser for all commands. */
-  static CommandLine commands() {
-    CommandLine root = new CommandLine(new EtcdProbe());
-    Help.addOptionsTo(root.getCommandSpec());
-    return root.setCaseInsensitiveEnumValuesAllowed(true)
-        // A directory may be called @backup, and a file's content must not appear in a message.
-        .setExpandAtFiles(false);
   }
 
   private static int execute(

@@ -51,7 +51,7 @@ class CommandLineTest {
       })
   void resolvesAliases(String given, String canonical) throws UsageException {
     Invocation invocation =
-        Invocation.of(Main.commands().getCommandSpec(), List.of(given.split(" ", -1)));
+        Invocation.of(EtcdProbe.parser().getCommandSpec(), List.of(given.split(" ", -1)));
 
     assertThat(String.join(" ", invocation.arguments())).isEqualTo(canonical);
   }

@@ -59,7 +59,7 @@ class HelpTest {
   }
 
   private static final Map<String, CommandSpec> SPECS =
-      below(Main.commands().getCommandSpec())
+      below(EtcdProbe.parser().getCommandSpec())
           .collect(Collectors.toMap(CommandSpec::qualifiedName, command -> command));
 
   private static CommandSpec spec(String name) {
@@ -105,7 +105,7 @@ class HelpTest {
 
     assertThat(calls).anyMatch(call -> call.startsWith(name));
     for (String call : calls) {
-      CommandLine parser = Main.commands();
+      CommandLine parser = EtcdProbe.parser();
       List<String> words = Stream.of(call.strip().split(" +", -1)).skip(1).toList();
       List<String> arguments = Invocation.of(parser.getCommandSpec(), words).arguments();
       assertThatCode(() -> parser.parseArgs(arguments.toArray(String[]::new)))
