@@ -38,9 +38,9 @@ class LibrariesIT {
             echo secret >password
             "$2" check --duration=20s --endpoints=$url --cacert=ca.crt --user=root --password-file=password || true
             zstd -q member.log
-            "$2" explain member.log.zst || true
+            "$2" explain -v member.log.zst || true
             xz -9 member.log
-            "$2" explain member.log.xz || true
+            "$2" explain -v member.log.xz || true
             """,
             "sh",
             directory.toString(),
@@ -49,9 +49,9 @@ class LibrariesIT {
             freePort());
 
     assertThat(result.output())
-        .contains("Authentication Enabled", "1 member answers", "member.log.zst")
+        .contains("Authentication Enabled", "1 of 1 member up", "member.log.zst")
         .containsPattern("member.log.xz: \\d+ ")
-        .doesNotContain("no linearizable-read", "the request failed", "java.lang");
+        .doesNotContain("UNKNOWN  Quorum", "the request failed", "java.lang");
     assertThat(result.status()).as(result.output()).isZero();
   }
 

@@ -75,7 +75,7 @@ class MonitorsIT {
       Checked well = until(icinga, checked -> checked.status == 0);
       assertThat(well.output).startsWith("OK: m1 is healthy; m1 leads in term ").contains(" | '");
       assertThat(until(nagios, checked -> checked.status == 0).output)
-          .startsWith("OK: m1 is the leader");
+          .startsWith("OK: m1 is healthy");
       assertThat(until(detector, checked -> checked.status == 0).output)
           .isEqualTo(briefly(well.output));
 

@@ -207,14 +207,18 @@ final class Impact {
     if (member != null && facts.of(member).unresponsive()) {
       return "Requests through %s get no response. %s".formatted(via(), deadline());
     }
-    return latency() + " " + deadline();
+    // The median write says nothing about single stalls.
+    return (cause == Cause.DISK_STALL
+            ? "Requests through " + via() + " wait during each stall."
+            : latency())
+        + " "
+        + deadline();
   }
 
   private String latency() {
     long write = writeNanos();
     String where = member == null ? "" : " through " + via();
-    // The median says nothing about single stalls.
-    if (write == 0 || cause == Cause.DISK_STALL) {
+    if (write == 0) {
       return "Requests%s are delayed whenever this happens.".formatted(where);
     }
     boolean all =
