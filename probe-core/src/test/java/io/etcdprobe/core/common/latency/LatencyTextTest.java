@@ -34,6 +34,6 @@ class LatencyTextTest {
       @ForAll @LongRange(min = 0, max = LatencyRecorder.MAX_NANOS) long nanos) {
     assertThat(LatencyText.of(nanos))
         .hasSizeLessThanOrEqualTo(8)
-        .matches("\\d+(\\.\\d+)? (ns|µs|ms|s|min|h)");
+        .matches("\\d+(\\.\\d+)?(ns|µs|ms|s)|\\d+[mhd](\\d+[smh])?");
   }
 }
