@@ -8,7 +8,7 @@
 <div class="card finding ${culprit == null ? "unknown" : "critical"}">
   <h4><bdi>${card.title()}</bdi></h4>
   @if(culprit == null)
-    <p>Nobody can be named: the sources do not show enough.</p>
+    <p>The cause is unknown because there is not enough evidence.</p>
   @else
     <p>
       <span class="badge"><bdi>${culprit.member()}</bdi>, ${IncidentSummary.percent(culprit.confidence())} sure</span>
@@ -25,7 +25,7 @@
     <p>${card.likelihood(suspect)}: <bdi>${IncidentSummary.suspect(suspect.member(), suspect.cause(), suspect.confidence())}</bdi>.</p>
   @endfor
   @for(String missing : incident.missing())
-    <p class="muted">Surer with <bdi>${missing}</bdi>.</p>
+    <p class="muted">Missing: <bdi>${missing}</bdi>.</p>
   @endfor
   @if(incident.experience().isPresent())
     <p class="muted">${incident.experience().get()}</p>

@@ -101,7 +101,7 @@ public final class Explanations {
                 Impact.LEADERSHIP,
                 1,
                 List.of(new Suspect("m1", Cause.CPU_STARVED, 0.2, List.of(elected))),
-                List.of("logs of m1: they show when each thing happened"),
+                List.of("logs of m1 (to see the order of events)"),
                 null,
                 List.of(elected),
                 0,
@@ -131,7 +131,7 @@ public final class Explanations {
             Origin.line(name, 1));
     return new Explanation(
         Tool.version("0.1.0"),
-        List.of(new SourceFacts(name, Kind.LOG, 1, 1, "breaks off: \u001b[2J")),
+        List.of(new SourceFacts(name, Kind.LOG, 1, 1, "cannot be read completely: \u001b[2J")),
         List.of(MemberCoverage.ofLog(name, null, NIGHT, NIGHT)),
         List.of(),
         ElectionTiming.DEFAULT,

@@ -55,7 +55,7 @@ final class DecoderInput extends InputStream {
             failed.getMessage() == null ? new EOFException(Decompression.reason(failed)) : failed;
       } catch (RuntimeException damaged) {
         // The Zstandard decoder reports damaged input this way.
-        failure = new IOException("is broken: " + damaged.getMessage(), damaged);
+        failure = new IOException("is damaged: " + damaged.getMessage(), damaged);
       }
     }
     if (total == 0 && failure != null) {

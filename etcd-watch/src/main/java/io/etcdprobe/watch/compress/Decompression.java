@@ -68,7 +68,7 @@ public final class Decompression {
         bytes += Math.max(0, count);
         if (bytes > FREE_BYTES && bytes / MAX_RATIO > compressed.getCount()) {
           throw new IOException(
-              "expands to more than " + MAX_RATIO + " times its size; that is no log");
+              "expands to more than " + MAX_RATIO + " times its size, which is too much for a log");
         }
       }
     };
@@ -114,7 +114,7 @@ public final class Decompression {
   /** Returns why a stream failed, for the user. Decoders give no message when input ends early. */
   public static String reason(IOException failed) {
     return failed instanceof MemoryLimitException
-        ? "needs too much memory; unpack it with xz -d"
+        ? "needs too much memory. Unpack it with xz -d"
         : Objects.requireNonNullElse(failed.getMessage(), "ends too early");
   }
 

@@ -130,7 +130,7 @@ class ExplainPrometheusIT {
       assertThatThrownBy(() -> explained(server.url(), "", begin))
           .isInstanceOf(SourceException.class)
           .hasMessageEndingWith(
-              "choose one: --select 'cluster=\"dev\"' or --select 'cluster=\"prod\"'");
+              "Choose one: --select 'cluster=\"dev\"' or --select 'cluster=\"prod\"'");
 
       assertThat(explained(server.url(), "cluster=\"dev\"", begin).status())
           .isEqualTo(Status.QUIET);

@@ -155,7 +155,11 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public R read(ResultObject result) throws ResultException {
     if (!result.isOf(schema())) {
       throw new ResultException(
-          "it is no result of etcd-probe " + name + "; make one with " + name + " --output FILE");
+          "it is not a result of etcd-probe "
+              + name
+              + ". Create one with "
+              + name
+              + " --output FILE");
     }
     try {
       return Json.mapper().treeToValue(result.tree(), type);

@@ -45,20 +45,20 @@ public final class ResultObject {
   public static ResultObject parse(byte[] document) throws ResultException {
     try (JsonParser parser = FACTORY.createParser(document)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new ResultException("it holds no JSON object");
+        throw new ResultException("it does not contain a JSON object");
       }
       ResultObject read = new ResultObject(Json.mapper().readTree(parser));
       if (parser.nextToken() != null) {
-        throw new ResultException("something follows its first JSON object");
+        throw new ResultException("it has extra data after the first JSON object");
       }
       return read;
     } catch (StreamConstraintsException excess) {
-      throw new ResultException("it holds more than any result does");
+      throw new ResultException("it is too large or too deeply nested for a result");
     } catch (JsonProcessingException malformed) {
       throw new ResultException(
           document[0] == '{'
                   && malformed.getLocation().getByteOffset() > document.length - LONGEST_WORD
-              ? "it ends in the middle: it was cut"
+              ? "it is truncated"
               : "it is not JSON");
     } catch (IOException undecodable) {
       throw new ResultException("it is not JSON");
@@ -85,7 +85,7 @@ public final class ResultObject {
     String family = known.substring(0, known.lastIndexOf('/') + 1);
     if (!schema.equals(known) && schema.startsWith(family)) {
       throw new ResultException(
-          "a later etcd-probe wrote it (%s, and this one reads %s); use that version here too"
+          "a newer etcd-probe wrote it (%s, but this version reads %s). Use the newer version"
               .formatted(schema, known));
     }
     return schema.equals(known);

@@ -283,7 +283,8 @@ public final class LineSink implements AutoCloseable {
       torn = false;
       if (broken) {
         broken = false;
-        notices.accept("are written again; " + dropped.get() + " lines were lost since the start");
+        notices.accept(
+            "can be written again. " + dropped.get() + " lines were lost since the start");
       }
     } catch (IOException refused) {
       torn |= bytes.position() > 0;
@@ -298,7 +299,7 @@ public final class LineSink implements AutoCloseable {
     retryAt = System.nanoTime() + (refused instanceof NoSuchFileException ? 0 : RETRY_NANOS);
     if (!broken) {
       broken = true;
-      notices.accept("cannot be written and are lost, but counted: " + why(refused));
+      notices.accept("cannot be written and are dropped: " + why(refused));
     }
   }
 

@@ -144,7 +144,7 @@ public final class WatchRecord implements AutoCloseable {
           StandardCopyOption.ATOMIC_MOVE);
       sink.reopen();
     } catch (IOException refused) {
-      notices.accept("grows on, as it cannot be moved: " + refused.getMessage());
+      notices.accept("keeps growing because it cannot be rotated: " + refused.getMessage());
     }
     fileBytes = 0;
   }

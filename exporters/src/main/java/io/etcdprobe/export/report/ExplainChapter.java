@@ -28,7 +28,7 @@ public record ExplainChapter(Explanation result) implements Chapter {
   static Chapter read(ResultObject result) throws ResultException {
     Explanation explanation = DocumentType.EXPLAIN.read(result);
     if (explanation.members().isEmpty()) {
-      throw new ResultException("its sources contain nothing of etcd");
+      throw new ResultException("its sources contain no etcd logs or metrics");
     }
     return new ExplainChapter(explanation);
   }
@@ -94,7 +94,7 @@ public record ExplainChapter(Explanation result) implements Chapter {
     for (IncidentCard card : incidents()) {
       Culprit culprit = card.culprit();
       if (culprit == null) {
-        text.item(Markdown.text(card.title()) + ": nobody can be named");
+        text.item(Markdown.text(card.title()) + ": cause unknown");
         continue;
       }
       text.item(

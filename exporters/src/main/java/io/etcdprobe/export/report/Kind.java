@@ -43,9 +43,9 @@ record Kind(String schema, String command, Reader reader) {
     }
     throw new ResultException(
         (result.schema().isEmpty()
-                ? "it is no result of etcd-probe"
+                ? "it is not a result of etcd-probe"
                 : "a report does not show " + result.schema())
-            + "; give a file that --output of one of these wrote: "
+            + ". Pass a file saved with --output by "
             + ALL.stream()
                 .map(Kind::command)
                 .filter(command -> !command.isEmpty())

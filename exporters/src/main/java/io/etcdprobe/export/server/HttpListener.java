@@ -166,7 +166,7 @@ public final class HttpListener implements AutoCloseable {
       return new InetSocketAddress(InetAddress.getByName(options.host()), options.port());
     } catch (UnknownHostException unknown) {
       throw new ListenException(
-          "cannot listen on " + options.address() + ": no such host is known", true, unknown);
+          "cannot listen on " + options.address() + ": unknown host", true, unknown);
     }
   }
 
@@ -195,7 +195,7 @@ public final class HttpListener implements AutoCloseable {
   private static String why(BindException refused, int port) {
     String message = String.valueOf(refused.getMessage());
     if (message.contains("Address already in use")) {
-      return "the port is in use; find the program with ss -ltnp 'sport = :" + port + "'";
+      return "the port is in use. Find the program with ss -ltnp 'sport = :" + port + "'";
     }
     if (message.contains(NO_SUCH_ADDRESS)) {
       return "this machine has no such address";
@@ -261,7 +261,7 @@ public final class HttpListener implements AutoCloseable {
     private static SSLContext context(WebConfigReloader access) {
       TlsIdentity tls = access.now().tls();
       if (tls == null) {
-        throw new IllegalStateException("TLS went away while it was listened with");
+        throw new IllegalStateException("the TLS configuration was removed while listening");
       }
       return tls.context();
     }
@@ -270,7 +270,7 @@ public final class HttpListener implements AutoCloseable {
     public void configure(HttpsParameters parameters) {
       WebConfig.Tls tls = access.now().config().tls();
       if (tls == null) {
-        throw new IllegalStateException("TLS went away while it was listened with");
+        throw new IllegalStateException("the TLS configuration was removed while listening");
       }
       SSLParameters ssl = getSSLContext().getDefaultSSLParameters();
       ssl.setProtocols(tls.protocols().toArray(String[]::new));

@@ -117,13 +117,13 @@ record TlsIdentity(SSLContext context, Instant end) {
         }
       }
       if (certificates.isEmpty()) {
-        file.fault(faults, "holds no certificate");
+        file.fault(faults, "contains no certificate");
       }
       return certificates;
     } catch (PemException unusable) {
       file.fault(faults, String.valueOf(unusable.getMessage()));
     } catch (CertificateException damaged) {
-      file.fault(faults, "holds a damaged certificate");
+      file.fault(faults, "contains a damaged certificate");
     }
     return List.of();
   }

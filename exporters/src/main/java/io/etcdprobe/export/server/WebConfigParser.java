@@ -65,14 +65,15 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   /** Keys that only the exporter toolkit accepts, with the alternative. */
   private static final Map<String, String> NOT_TAKEN =
       Map.of(
-          "cert", "is not accepted here: put it in a file and name that in cert_file",
-          "key", "is not accepted here: put it in a file and name that in key_file",
-          "client_ca", "is not accepted here: put it in a file and name that in client_ca_file",
+          "cert", "is not supported. Save it in a file and set cert_file",
+          "key", "is not supported. Save it in a file and set key_file",
+          "client_ca", "is not supported. Save it in a file and set client_ca_file",
           "client_allowed_sans",
-              "is not accepted here, and leaving it out lets in every client that client_ca_file"
-                  + " signed: give a CA that signs those clients only",
-          "cipher_suites", "is not accepted here: the JDK's safe suites are offered; remove it",
-          "curve_preferences", "is not accepted here: the JDK's curves are offered; remove it");
+              "is not supported. Without it, every client that client_ca_file signed is accepted,"
+                  + " so use a CA that signs only those clients",
+          "cipher_suites", "is not supported because the JDK's default suites are used. Remove it",
+          "curve_preferences",
+              "is not supported because the JDK's default curves are used. Remove it");
 
   /** The headers that Prometheus's exporters allow, with their values where these are limited. */
   private static final Map<String, List<String>> HEADERS =
@@ -113,13 +114,13 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     NamedFile key = file(tls, "key_file");
     NamedFile clientCa = file(tls, "client_ca_file");
     if (certificate == null && !tls.has("cert")) {
-      tls.fault("needs cert_file, the certificate to show");
+      tls.fault("needs cert_file, the server certificate");
     }
     if (key == null && !tls.has("key")) {
       tls.fault("needs key_file, the certificate's key");
     }
     if (Boolean.FALSE.equals(tls.truth("prefer_server_cipher_suites"))) {
-      tls.fault("prefer_server_cipher_suites", "can only be true; remove it");
+      tls.fault("prefer_server_cipher_suites", "can only be true. Remove it");
     }
     ClientAuth clientAuth = clientAuth(tls, clientCa != null);
     List<String> protocols = protocols(tls);
@@ -136,9 +137,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
       String suggestion = SpellingSuggestion.suggestion(String.valueOf(name), names);
       tls.fault(
           "client_auth_type",
-          "is not "
+          "cannot be "
               + OneLine.brief(String.valueOf(name))
-              + (suggestion.isEmpty() ? "; it is one of " + String.join(", ", names) : suggestion));
+              + (suggestion.isEmpty() ? ". Use one of " + String.join(", ", names) : suggestion));
       return ClientAuth.NO_CLIENT_CERT;
     }
     if (type.verified() && !hasCa && !tls.has("client_ca")) {
@@ -148,7 +149,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     if (!type.verified() && hasCa) {
       tls.fault(
           "client_ca_file",
-          ("is not used with client_auth_type %s: give RequireAndVerifyClientCert or"
+          ("is not used with client_auth_type %s. Use RequireAndVerifyClientCert or"
                   + " VerifyClientCertIfGiven")
               .formatted(type.key()));
     }
@@ -179,9 +180,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     }
     int version = VERSIONS.indexOf(name);
     if (version < 0) {
-      tls.fault(key, "is not '" + OneLine.brief(name) + "'; it is TLS12 or TLS13");
+      tls.fault(key, "cannot be '" + OneLine.brief(name) + "'. Use TLS12 or TLS13");
     } else if (version < OLDEST) {
-      tls.fault(key, name + " is too old: TLS12 is the least");
+      tls.fault(key, name + " is too old. Use TLS12 or TLS13");
     }
     return version < OLDEST ? otherwise : version;
   }
@@ -193,7 +194,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     }
     for (Entry user : all.entries()) {
       if (user.key().contains(":")) {
-        all.fault(user, "a user name in HTTP has no colon; give another");
+        all.fault(user, "a user name must not contain a colon");
       }
       String passwordHash = user.value() instanceof Scalar scalar ? scalar.text() : "";
       Matcher hash = BCRYPT.matcher(passwordHash);
@@ -206,7 +207,7 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
       } else {
         all.fault(
             user,
-            "is not a bcrypt hash (2a, 2b or 2y): make one with htpasswd -nBC 10 "
+            "is not a bcrypt hash (2a, 2b or 2y). Create one with htpasswd -nBC 10 "
                 + OneLine.brief(user.key()));
       }
     }
@@ -217,9 +218,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   private static @Nullable String unusable(int cost) {
     String problem =
         cost < LEAST_COST || cost > GREATEST_COST
-            ? ", and bcrypt's are 4 to 31: no password fits it; make one with a cost of 10"
+            ? ", but bcrypt allows only 4 to 31. Create one with a cost of 10"
             : cost > MAX_COST
-                ? ": a check would take too long; make one with a cost of 10, 14 at most"
+                ? ", which is too slow to verify. Create one with a cost of 10 (at most 14)"
                 : null;
     return problem == null ? null : "the hash has a cost of " + cost + problem;
   }
@@ -242,9 +243,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
       String given = allowed == null ? null : wanted.text(entry.key());
       String value = given == null ? "" : given;
       if (allowed != null && !allowed.isEmpty() && !allowed.contains(value)) {
-        wanted.fault(entry, "is " + String.join(" or ", allowed) + ", in small letters");
+        wanted.fault(entry, "must be " + String.join(" or ", allowed) + ", in lowercase");
       } else if (value.chars().anyMatch(Character::isISOControl)) {
-        wanted.fault(entry, "is more than one line");
+        wanted.fault(entry, "must be a single line");
       } else if (!value.isBlank()) {
         headers.put(entry.key(), value);
       }
@@ -262,8 +263,8 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     if (interval != null && !interval.equals("0") && !interval.equals("0s")) {
       limit.fault(
           "interval",
-          "is not accepted here: answers are made one at a time, for at most 128 connections;"
-              + " remove it");
+          "is not supported because requests are served one at a time, on at most 128 connections."
+              + " Remove it");
     }
   }
 

@@ -97,7 +97,7 @@ final class WebConfigReloader {
     TlsIdentity tls = now().tls();
     List<String> notices = new ArrayList<>(faults);
     if (tls != null && tls.end().isBefore(dayTime.instant())) {
-      notices.add("the listener's certificate has expired at " + tls.end());
+      notices.add("the listener's certificate expired at " + tls.end());
     }
     return notices;
   }
@@ -109,7 +109,7 @@ final class WebConfigReloader {
     } catch (ListenException unusable) {
       found =
           unusable.faults().stream()
-              .map(fault -> fault + " (what was read before is still used)")
+              .map(fault -> fault + " (the previous configuration stays in use)")
               .toList();
     }
     failedChecks = found.isEmpty() ? 0 : failedChecks + 1;
@@ -129,13 +129,13 @@ final class WebConfigReloader {
     wrong.check();
     if ((next.tls() == null) != (state.tls() == null)) {
       wrong.add(
-          (next.tls() == null ? "has no TLS any more" : "wants TLS now")
-              + ": restart etcd-probe to apply that");
+          (next.tls() == null ? "no longer enables TLS" : "now enables TLS")
+              + ". Restart etcd-probe to apply the change");
       wrong.check();
     }
     if (now.config().users().isEmpty() && !files.config().users().isEmpty()) {
       // A truncated file must not disable authentication.
-      wrong.add("has no users any more: restart etcd-probe to apply that");
+      wrong.add("no longer has users. Restart etcd-probe to apply the change");
       wrong.check();
     }
     state = next;

@@ -24,7 +24,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
       case Mapping mapping -> new WebConfigSection(at, mapping, faults);
       case Scalar scalar when scalar.nothing() -> null;
       case YamlNode other -> {
-        faults.add(other.line(), at, "has to be keys with values");
+        faults.add(other.line(), at, "must be a mapping");
         yield null;
       }
     };
@@ -57,7 +57,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
       if (!known.contains(entry.key())) {
         String suggestion = SpellingSuggestion.suggestion(entry.key(), known);
         String others =
-            suggestion.isEmpty() ? "; known are " + String.join(", ", known) : suggestion;
+            suggestion.isEmpty() ? ". Valid keys are " + String.join(", ", known) : suggestion;
         fault(entry, notTaken.getOrDefault(entry.key(), "unknown key" + others));
       }
     }
@@ -69,7 +69,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
       case null -> null;
       case Scalar scalar -> scalar.nothing() ? null : scalar.text();
       case YamlNode other -> {
-        fault(key, "has to be one value");
+        fault(key, "must be a single value");
         yield null;
       }
     };
@@ -80,7 +80,7 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     YamlNode value = mapping.get(key);
     Boolean truth = value instanceof Scalar scalar ? scalar.truth() : null;
     if (truth == null && value != null && !(value instanceof Scalar empty && empty.nothing())) {
-      fault(key, "has to be true or false, without quotes");
+      fault(key, "must be true or false, without quotes");
     }
     return truth;
   }

@@ -98,7 +98,7 @@ record WebFiles(
       faults.addMissing(place, name);
       return null;
     } catch (AccessDeniedException denied) {
-      what = "may not be read by this user";
+      what = "is not readable by this user";
     } catch (IOException unreadable) {
       what = "cannot be read (" + unreadable.getMessage() + ")";
     }

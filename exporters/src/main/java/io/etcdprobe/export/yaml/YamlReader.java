@@ -73,7 +73,7 @@ public final class YamlReader {
       faults.add(line(malformed, body), "", "is not YAML: " + malformed.getProblem());
     } catch (ReaderException binary) {
       int line = (int) body.codePoints().limit(binary.getPosition()).filter(c -> c == '\n').count();
-      faults.add(line + 1, "", "is not YAML: it holds a character that YAML does not allow");
+      faults.add(line + 1, "", "is not YAML: it contains a character that YAML does not allow");
     } catch (YAMLException malformed) {
       faults.add("is not YAML: it is too long");
     }
@@ -89,7 +89,7 @@ public final class YamlReader {
     YamlNode root = node("", 0);
     parser.getEvent();
     if (parser.peekEvent() instanceof DocumentStartEvent second) {
-      faults.add(line(second), "", "a second document begins here; give one");
+      faults.add(line(second), "", "a second document starts here. Use only one");
     }
     return root;
   }
@@ -106,7 +106,9 @@ public final class YamlReader {
     }
     if (marked(event)) {
       faults.add(
-          line, key, "anchors (&), references (*) and types (!) are not accepted; write it out");
+          line,
+          key,
+          "anchors (&), references (*) and types (!) are not supported. Write the value in full");
       throw new LostException();
     }
     return switch (event) {
@@ -129,7 +131,7 @@ public final class YamlReader {
     while (!(parser.peekEvent() instanceof CollectionEndEvent)) {
       YamlNode name = node(key, depth + 1);
       if (!(name instanceof Scalar scalar) || scalar.nothing()) {
-        faults.add(name.line(), key, "a key has to be a word");
+        faults.add(name.line(), key, "a key must be a string");
         node(key, depth + 1);
         continue;
       }

@@ -75,8 +75,8 @@ class DiskReaderTest {
         "\"size_bytes\" : 2300|\"size_bytes\" : 99999999999|workload.size_bytes is out of range",
         "\"start\" : \"2026|\"start\" : \"yesterday|start is invalid",
         "\"heartbeat_ns\" : 100000000|\"heartbeat_ns\" : 1|workload.timing is invalid",
-        "etcd-probe/disk/v1|etcd-probe/disk/v2|a later etcd-probe wrote it (etcd-probe/disk/v2",
-        "etcd-probe/disk/v1|etcd-probe/watch/v1|it is no result of etcd-probe disk",
+        "etcd-probe/disk/v1|etcd-probe/disk/v2|a newer etcd-probe wrote it (etcd-probe/disk/v2",
+        "etcd-probe/disk/v1|etcd-probe/watch/v1|it is not a result of etcd-probe disk",
         "\"steal_ratio\" : [|\"steal_ratio\" : [ 0,|timeline is invalid: its columns have different"
             + " lengths",
         "\"end_ns\" : [|\"end_ns\" : [ 9e18,|timeline.end_ns[0] has the wrong type",
@@ -129,7 +129,7 @@ class DiskReaderTest {
       byte[] cut = Arrays.copyOf(written, length);
       assertThatThrownBy(() -> ResultObject.parse(cut))
           .as("%d bytes", length)
-          .hasMessage("it ends in the middle: it was cut");
+          .hasMessage("it is truncated");
     }
   }
 

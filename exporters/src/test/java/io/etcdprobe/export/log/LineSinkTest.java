@@ -69,7 +69,7 @@ class LineSinkTest {
           .until(() -> Files.exists(file) && Files.readString(file).equals("one\n"));
     }
 
-    assertThat(said).hasSize(2).last().asString().startsWith("are written again; 1 lines");
+    assertThat(said).hasSize(2).last().asString().startsWith("can be written again. 1 lines");
   }
 
   @Test
@@ -108,6 +108,6 @@ class LineSinkTest {
     }
 
     assertThat(said).hasSize(1);
-    assertThat(said.getFirst()).startsWith("cannot be written and are lost, but counted");
+    assertThat(said.getFirst()).startsWith("cannot be written and are dropped");
   }
 }

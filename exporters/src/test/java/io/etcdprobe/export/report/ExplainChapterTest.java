@@ -52,7 +52,7 @@ class ExplainChapterTest {
     Incident other = with(1, new Suspect("m2", Cause.DISK_STALL, 0.9, List.of()));
 
     assertThat(page(List.of(worst, other)))
-        .contains("nobody can be named for the worst of 2 incidents; m2 caused another one")
+        .contains("no cause found for the worst of 2 incidents; m2 caused another one")
         .doesNotContain("m2 caused the worst");
   }
 

@@ -291,16 +291,17 @@ class ReportTest {
     assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/top/v1\"}"))
         .isInstanceOf(ResultException.class)
         .hasMessageStartingWith(
-            "a report does not show etcd-probe/top/v1; give a file that --output");
+            "a report does not show etcd-probe/top/v1. Pass a file saved with --output");
     assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/preflight/v2\"}"))
-        .hasMessageStartingWith("a later etcd-probe wrote it (etcd-probe/preflight/v2");
-    assertThatThrownBy(() -> read("{\"jobs\":[]}")).hasMessageStartingWith("it is no result");
-    assertThatThrownBy(() -> read("{\"jobs\":[")).hasMessage("it ends in the middle: it was cut");
+        .hasMessageStartingWith("a newer etcd-probe wrote it (etcd-probe/preflight/v2");
+    assertThatThrownBy(() -> read("{\"jobs\":[]}")).hasMessageStartingWith("it is not a result");
+    assertThatThrownBy(() -> read("{\"jobs\":[")).hasMessage("it is truncated");
     assertThatThrownBy(() -> read("hello")).hasMessage("it is not JSON");
-    assertThatThrownBy(() -> read("[1]")).hasMessage("it holds no JSON object");
-    assertThatThrownBy(() -> read("{}{}")).hasMessage("something follows its first JSON object");
+    assertThatThrownBy(() -> read("[1]")).hasMessage("it does not contain a JSON object");
+    assertThatThrownBy(() -> read("{}{}"))
+        .hasMessage("it has extra data after the first JSON object");
     assertThatThrownBy(() -> read("{\"a\":" + "[".repeat(5000)))
-        .hasMessage("it holds more than any result does");
+        .hasMessage("it is too large or too deeply nested for a result");
   }
 
   private static void read(String document) throws ResultException {

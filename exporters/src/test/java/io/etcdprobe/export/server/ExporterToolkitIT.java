@@ -106,13 +106,13 @@ class ExporterToolkitIT {
         wrong("tls_server_config: {cert_file: '', key_file: tls.key}\n", "needs cert_file"),
         wrong("tls_server_config: {cert_file: tls.crt, key_file: ''}\n", "needs key_file"),
         wrong("tls_server_config: {cert_file: null, key_file: tls.key}\n", "needs cert_file"),
-        wrong("tls_server_config: {cert: '', key_file: tls.key}\n", "cert: is not accepted here"),
-        wrong("tls_server_config: {cert_file: tls.crt, key: ''}\n", "key: is not accepted here"),
+        wrong("tls_server_config: {cert: '', key_file: tls.key}\n", "cert: is not supported"),
+        wrong("tls_server_config: {cert_file: tls.crt, key: ''}\n", "key: is not supported"),
         wrong("tls_server_config: {cert_files: tls.crt}\n", "Did you mean 'cert_file'?"),
-        wrong("tls_server_config: {cert_file: [tls.crt], key_file: tls.key}\n", "one value"),
+        wrong("tls_server_config: {cert_file: [tls.crt], key_file: tls.key}\n", "a single value"),
         wrong(tls("client_ca_file: tls.crt"), "is not used with client_auth_type NoClientCert"),
-        wrong("tls_server_config: ''\n", "has to be keys"),
-        wrong("tls_server_config: []\n", "has to be keys"));
+        wrong("tls_server_config: ''\n", "must be a mapping"),
+        wrong("tls_server_config: []\n", "must be a mapping"));
   }
 
   private static Stream<Case> clients() {
@@ -139,9 +139,9 @@ class ExporterToolkitIT {
                     "client_auth_type: RequireAndVerifyClientCert",
                     ca,
                     "client_allowed_sans: [scraper.example]"),
-                "client_allowed_sans: is not accepted here"),
+                "client_allowed_sans: is not supported"),
             wrong(tls("client_auth_type: requireandverifyclientcert", ca), "Did you mean"),
-            wrong(tls("client_auth_type: true"), "is not true; it is one of")));
+            wrong(tls("client_auth_type: true"), "cannot be true. Use one of")));
   }
 
   private static Stream<Case> versions() {
@@ -149,10 +149,10 @@ class ExporterToolkitIT {
         same(tls("min_version: TLS13"), "NO_CLIENT_CERT [TLSv1.3]"),
         same(tls("max_version: TLS12"), "NO_CLIENT_CERT [TLSv1.2]"),
         same(tls("min_version:", "max_version: ~"), "NO_CLIENT_CERT [TLSv1.2, TLSv1.3]"),
-        refused(tls("min_version: TLS10"), "min_version: TLS10 is too old: TLS12 is the least"),
-        refused(tls("max_version: TLS11"), "max_version: TLS11 is too old: TLS12 is the least"),
+        refused(tls("min_version: TLS10"), "min_version: TLS10 is too old. Use TLS12 or TLS13"),
+        refused(tls("max_version: TLS11"), "max_version: TLS11 is too old. Use TLS12 or TLS13"),
         refused(tls("min_version: TLS13", "max_version: TLS12"), "is newer than max_version"),
-        wrong(tls("min_version: ''"), "min_version: is not ''; it is TLS12 or TLS13"),
+        wrong(tls("min_version: ''"), "min_version: cannot be ''. Use TLS12 or TLS13"),
         wrong(tls("min_version: TLS1.2"), "is not 'TLS1.2'"),
         wrong(tls("min_version: tls12"), "is not 'tls12'"));
   }
@@ -163,11 +163,11 @@ class ExporterToolkitIT {
         refused(tls("prefer_server_cipher_suites: false"), "can only be true"),
         refused(
             tls("cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]"),
-            "cipher_suites: is not accepted here"),
-        refused(tls("curve_preferences: [CurveP256]"), "curve_preferences: is not accepted here"),
-        wrong(tls("prefer_server_cipher_suites: 'true'"), "has to be true or false"),
-        wrong(tls("cipher_suites: [TLS_NULL]"), "cipher_suites: is not accepted here"),
-        wrong(tls("curve_preferences: [CurveP1]"), "curve_preferences: is not accepted here"));
+            "cipher_suites: is not supported"),
+        refused(tls("curve_preferences: [CurveP256]"), "curve_preferences: is not supported"),
+        wrong(tls("prefer_server_cipher_suites: 'true'"), "must be true or false"),
+        wrong(tls("cipher_suites: [TLS_NULL]"), "cipher_suites: is not supported"),
+        wrong(tls("curve_preferences: [CurveP1]"), "curve_preferences: is not supported"));
   }
 
   private static Stream<Case> passwords() {
@@ -176,20 +176,20 @@ class ExporterToolkitIT {
         same(users("1: " + HASH, "true: '" + HASH + "'", "'': " + HASH), " 1 true"),
         same("basic_auth_users: {}\n", "plain"),
         same("basic_auth_users:\n", "plain"),
-        refused(users("a: " + hash("2y", 15)), "a cost of 15: a check would take"),
-        refused(users("a: " + hash("2y", 31)), "a cost of 31: a check would take"),
-        wrong(users("a: " + hash("2y", 3)), "a cost of 3, and bcrypt's are 4 to 31"),
-        wrong(users("a: " + hash("2y", 0)), "a cost of 0, and bcrypt's are 4 to 31"),
-        wrong(users("a: " + hash("2y", 32)), "a cost of 32, and bcrypt's are 4 to 31"),
+        refused(users("a: " + hash("2y", 15)), "a cost of 15, which is too slow"),
+        refused(users("a: " + hash("2y", 31)), "a cost of 31, which is too slow"),
+        wrong(users("a: " + hash("2y", 3)), "a cost of 3, but bcrypt allows only 4 to 31"),
+        wrong(users("a: " + hash("2y", 0)), "a cost of 0, but bcrypt allows only 4 to 31"),
+        wrong(users("a: " + hash("2y", 32)), "a cost of 32, but bcrypt allows only 4 to 31"),
         refused(users("a: " + hash("2x", 10)), "is not a bcrypt hash (2a, 2b or 2y)"),
         refused(users("a: " + HASH + "K"), "is not a bcrypt hash"),
-        refused(users("'a:b': " + HASH), "a user name in HTTP has no colon"),
-        refused(users("~: " + HASH), "a key has to be a word"),
+        refused(users("'a:b': " + HASH), "a user name must not contain a colon"),
+        refused(users("~: " + HASH), "a key must be a string"),
         wrong(users("a:"), "is not a bcrypt hash"),
         wrong(users("a: secret"), "is not a bcrypt hash"),
         wrong(users("a: [" + HASH + "]"), "is not a bcrypt hash"),
         wrong(users("a: " + HASH, "a: " + HASH), "is in line 2 already"),
-        wrong("basic_auth_users: []\n", "has to be keys"));
+        wrong("basic_auth_users: []\n", "must be a mapping"));
   }
 
   private static Stream<Case> headers() {
@@ -212,15 +212,15 @@ class ExporterToolkitIT {
                 + " X-Content-Type-Options=nosniff X-Frame-Options=sameorigin X-XSS-Protection=0"),
         same(http("headers: {X-XSS-Protection: 1.50}"), "X-XSS-Protection=1.50"),
         same(http("headers: {X-XSS-Protection: }"), "plain"),
-        refused(http("headers: {X-XSS-Protection: \"1\\r\\nA: b\"}"), "is more than one line"),
-        wrong(http("http2: 'true'"), "has to be true or false"),
-        wrong(http("http2: 1"), "has to be true or false"),
-        wrong(http("headers: {X-Frame-Options: DENY}"), "is deny or sameorigin, in small letters"),
+        refused(http("headers: {X-XSS-Protection: \"1\\r\\nA: b\"}"), "must be a single line"),
+        wrong(http("http2: 'true'"), "must be true or false"),
+        wrong(http("http2: 1"), "must be true or false"),
+        wrong(http("headers: {X-Frame-Options: DENY}"), "must be deny or sameorigin, in lowercase"),
         wrong(http("headers: {X-Frame-Options: ''}"), "is deny or sameorigin"),
         wrong(http("headers: {X-Content-Type-Options: sniff}"), "is nosniff"),
         wrong(http("headers: {x-frame-options: deny}"), "Did you mean 'X-Frame-Options'?"),
         wrong(http("headers: {Server: mine}"), "headers.Server: unknown key"),
-        wrong(http("headers: {X-XSS-Protection: [1]}"), "has to be one value"),
+        wrong(http("headers: {X-XSS-Protection: [1]}"), "must be a single value"),
         wrong(http("header: {}"), "Did you mean 'headers'?"));
   }
 
@@ -229,7 +229,7 @@ class ExporterToolkitIT {
         same("rate_limit:\n", "plain"),
         same("rate_limit: {interval: 0, burst: 0}\n", "plain"),
         same("rate_limit: {interval: 0s}\n", "plain"),
-        refused("rate_limit: {interval: 1s, burst: 5}\n", "interval: is not accepted here"),
+        refused("rate_limit: {interval: 1s, burst: 5}\n", "interval: is not supported"),
         wrong("rate_limit: {intervall: 1s}\n", "Did you mean 'interval'?"));
   }
 
@@ -239,12 +239,12 @@ class ExporterToolkitIT {
         same("--- {}\n", "plain"),
         same("\ufeffbasic_auth_users: {}\n", "plain"),
         same(http("http2: false").replace("\n", "\r\n"), "plain"),
-        refused("basic_auth_users: {}\n---\nelse: 1\n", "a second document begins here"),
+        refused("basic_auth_users: {}\n---\nelse: 1\n", "a second document starts here"),
         refused("basic_auth_users: &all {}\n", "anchors (&), references (*) and types (!)"),
         refused(http("<<: {http2: true}"), "<<: unknown key"),
         refused(users("a: !!str " + HASH), "anchors (&), references (*) and types (!)"),
-        wrong("[]\n", "has to be keys"),
-        wrong("Zm9v\nYmFy\n", "has to be keys"),
+        wrong("[]\n", "must be a mapping"),
+        wrong("Zm9v\nYmFy\n", "must be a mapping"),
         wrong("Basic_auth_users: {}\n", "Did you mean 'basic_auth_users'?"),
         wrong("\tbasic_auth_users: {}\n", "is not YAML"));
   }

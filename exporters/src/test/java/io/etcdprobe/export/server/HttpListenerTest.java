@@ -175,7 +175,7 @@ class HttpListenerTest {
         .hasMessage(
             "cannot listen on 127.0.0.1:"
                 + port
-                + ": the port is in use; find the program with ss -ltnp 'sport = :"
+                + ": the port is in use. Find the program with ss -ltnp 'sport = :"
                 + port
                 + "'")
         .as("a person has to choose another one")
@@ -185,7 +185,7 @@ class HttpListenerTest {
   @ParameterizedTest
   @CsvSource({
     "192.0.2.1, cannot listen on 192.0.2.1:0: this machine has no such address",
-    "no-such-host.invalid, cannot listen on no-such-host.invalid:0: no such host is known"
+    "no-such-host.invalid, cannot listen on no-such-host.invalid:0: unknown host"
   })
   void shouldSayThatTheAddressIsWrong(String host, String message) {
     assertThatThrownBy(() -> start(host, 0))

@@ -221,7 +221,7 @@ class HttpListenerTlsIT {
       assertThat(listener.notices())
           .singleElement()
           .asString()
-          .contains(file, message, "still used");
+          .contains(file, message, "stays in use");
       assertThat(serial(listener)).isEqualTo(serial(server));
 
       use(renewed);
@@ -246,7 +246,7 @@ class HttpListenerTlsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "cert_file: tls.key, holds no certificate",
+    "cert_file: tls.key, contains no certificate",
     "cert_file: nowhere.crt, does not exist",
     "key_file: tls.crt, contains no private key"
   })
@@ -299,7 +299,7 @@ class HttpListenerTlsIT {
                 + garbage
                 + " is not PEM: it has no -----BEGIN line with its -----END line",
             file
-                + ":7: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y): make one with"
+                + ":7: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y). Create one with"
                 + " htpasswd -nBC 10 bob");
   }
 

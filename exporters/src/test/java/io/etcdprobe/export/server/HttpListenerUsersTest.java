@@ -287,7 +287,7 @@ class HttpListenerUsersTest {
     assertThat(listener.notices())
         .singleElement()
         .asString()
-        .contains("web.yaml", "Did you mean 'basic_auth_users'?", "still used");
+        .contains("web.yaml", "Did you mean 'basic_auth_users'?", "stays in use");
     assertThat(ask("/metrics", "prometheus", "right").statusCode()).isEqualTo(200);
     assertThat(Listeners.get(listener, "/metrics").statusCode()).isEqualTo(401);
 

@@ -79,37 +79,37 @@ class WebConfigParserTest {
             tls + "cert_fil: c}",
             "1: tls_server_config.cert_fil: unknown key. Did you mean 'cert_file'?"),
         Arguments.of(
-            "a:\n  b\n", "1: a: unknown key; known are tls_server_config, basic_auth_users"),
+            "a:\n  b\n", "1: a: unknown key. Valid keys are tls_server_config, basic_auth_users"),
         Arguments.of("tls_server_config: {cert_file: a}", "1: tls_server_config: needs key_file"),
         Arguments.of("tls_server_config: {key_file: a}", "1: tls_server_config: needs cert_file"),
-        Arguments.of("tls_server_config: yes please", "1: tls_server_config: has to be keys"),
-        Arguments.of("- a\n- b\n", "1: has to be keys with values"),
-        Arguments.of("\n\njust text", "3: has to be keys with values"),
+        Arguments.of("tls_server_config: yes please", "1: tls_server_config: must be a mapping"),
+        Arguments.of("- a\n- b\n", "1: must be a mapping"),
+        Arguments.of("\n\njust text", "3: must be a mapping"),
         Arguments.of(
             tls + "client_auth_type: RequireAndVerify}",
-            "1: tls_server_config.client_auth_type: is not RequireAndVerify; it is one of"),
+            "1: tls_server_config.client_auth_type: cannot be RequireAndVerify. Use one of"),
         Arguments.of(
             tls + "client_auth_type: RequireAndVerifyClientCerts, client_ca_file: c}",
             "Did you mean 'RequireAndVerifyClientCert'?"),
-        Arguments.of(tls + "min_version: SSL3}", "min_version: is not 'SSL3'; it is TLS12 or"),
+        Arguments.of(tls + "min_version: SSL3}", "min_version: cannot be 'SSL3'. Use TLS12 or"),
         Arguments.of(tls + "cert_file: c}", "already set in line 1. Remove one."),
         Arguments.of(tls + "client_ca_file: \"a\\0b\"}", "client_ca_file: is not a file name"),
-        Arguments.of(tls + "client_auth_type: [a]}", "client_auth_type: has to be one value"),
+        Arguments.of(tls + "client_auth_type: [a]}", "client_auth_type: must be a single value"),
         Arguments.of(
             "\nbasic_auth_users:\n  bob: hunter2\n", "3: basic_auth_users.bob: is not a bcrypt"),
         Arguments.of(
             "basic_auth_users: {bob: 12345}", "basic_auth_users.bob: is not a bcrypt hash"),
         Arguments.of("a: [1, 2\nb: hunter2", "2: is not YAML: "),
         Arguments.of("a: &x {b: hunter2}\nbasic_auth_users: *x\n", "1: a: anchors (&), references"),
-        Arguments.of("basic_auth_users: {? [hunter2] : b}", "1: basic_auth_users: a key has to be"),
+        Arguments.of("basic_auth_users: {? [hunter2] : b}", "1: basic_auth_users: a key must be"),
         Arguments.of(
             "basic_auth_users: {}\nbasic_auth_users: {}",
             "2: basic_auth_users: already set in line 1. Remove one."),
         Arguments.of("[".repeat(5000) + "hunter2", "1: is nested too deeply"),
-        Arguments.of("a: 1\nb: hunter2\u0000", "2: is not YAML: it holds a character"),
+        Arguments.of("a: 1\nb: hunter2\u0000", "2: is not YAML: it contains a character"),
         Arguments.of("a: " + "hunter2".repeat(50_000), "is not YAML: it is too long"),
         Arguments.of("!!javax.script.ScriptEngineManager [hunter2]", "1: anchors (&), references"),
-        Arguments.of("basic_auth_users: {}\n---\na: b\n", "2: a second document begins here"));
+        Arguments.of("basic_auth_users: {}\n---\na: b\n", "2: a second document starts here"));
   }
 
   @ParameterizedTest

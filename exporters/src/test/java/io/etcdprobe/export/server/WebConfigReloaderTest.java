@@ -55,7 +55,7 @@ class WebConfigReloaderTest {
     assertThat(access.now().config().users()).containsOnlyKeys("one");
     pass();
 
-    assertThat(access.notices()).singleElement().asString().contains("has no users any more");
+    assertThat(access.notices()).singleElement().asString().contains("no longer has users");
     assertThat(access.now().config().users()).containsOnlyKeys("one");
   }
 
@@ -68,7 +68,7 @@ class WebConfigReloaderTest {
     pass();
     assertThat(access.notices())
         .isNotEmpty()
-        .allMatch(line -> line.endsWith(" (what was read before is still used)"));
+        .allMatch(line -> line.endsWith(" (the previous configuration stays in use)"));
     assertThat(access.now().config().users()).containsOnlyKeys("one");
 
     allowOne();

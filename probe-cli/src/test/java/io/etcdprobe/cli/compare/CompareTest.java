@@ -88,8 +88,8 @@ class CompareTest {
         "/workload|rate_per_second|null|were measured with --rate 150 and max. Measure both",
         "/workload|size_bytes|9000|with --size 2300 and 9000. Measure both",
         "/workload|pattern|\"fio\"|with --pattern etcd and fio. Measure both",
-        "/|schema|\"etcd-probe/disk/v2\"|a later etcd-probe wrote it",
-        "/|schema|\"etcd-probe/watch/v1\"|it is no result of etcd-probe disk",
+        "/|schema|\"etcd-probe/disk/v2\"|a newer etcd-probe wrote it",
+        "/|schema|\"etcd-probe/watch/v1\"|it is not a result of etcd-probe disk",
         "/workload|measured_ns|0|other.json has no samples. Run etcd-probe disk again.",
         "/tool|name|\"x\"|disk.json and other.json are the same run. Pass the results of different",
       })

@@ -51,7 +51,7 @@ class ExplainUsageTest {
         "explain --prometheus http://127.0.0.1:1|needs a start time. Add --from",
         "explain --prometheus ftp://x --from 1h|--prometheus",
         "explain --prometheus http://127.0.0.1:1 --from 90d|more than 31 days",
-        "explain --prometheus http://127.0.0.1:1 --from 1h|127.0.0.1:1: nothing listens there",
+        "explain --prometheus http://127.0.0.1:1 --from 1h|127.0.0.1:1: nothing is listening there",
         "explain --prometheus http://u:x@127.0.0.1:1 --from 1h|Use --user and --password-file",
         "explain --prometheus http://127.0.0.1:1 --from 1h --header X|--header: 'X' is not a"
             + " header",

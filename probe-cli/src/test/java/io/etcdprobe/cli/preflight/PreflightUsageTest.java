@@ -108,7 +108,7 @@ class PreflightUsageTest {
   void shouldRefuseAResultOfSomethingElseAsThatOfADisk() throws Exception {
     Path other = Files.writeString(scratch.resolve("other.json"), "{\"schema\":\"x\",\"a\":[{}]}");
     oneLine(
-        "is no result of etcd-probe disk; make one with disk --output FILE",
+        "is not a result of etcd-probe disk. Create one with disk --output FILE",
         "preflight",
         "run",
         "--members=a,b",

@@ -24,12 +24,12 @@ class ReportCommandTest {
       value = {
         "|it is empty",
         "fdatasync: 1ms|it is not JSON",
-        "[1, 2]|it holds no JSON object",
-        "{\"schema\": \"etcd-probe/disk/v1\", \"tool\": {\"na|it ends in the middle: it was cut",
-        "{\"fio version\": \"fio-3.36\"}|it is no result of etcd-probe; give a file that",
-        "{\"schema\": \"etcd-probe/watch/v1\"}|a report does not show etcd-probe/watch/v1;"
-            + " give a file",
-        "{\"schema\": \"etcd-probe/disk/v2\"}|a later etcd-probe wrote it (etcd-probe/disk/v2, and",
+        "[1, 2]|it does not contain a JSON object",
+        "{\"schema\": \"etcd-probe/disk/v1\", \"tool\": {\"na|it is truncated",
+        "{\"fio version\": \"fio-3.36\"}|it is not a result of etcd-probe. Pass a file saved",
+        "{\"schema\": \"etcd-probe/watch/v1\"}|a report does not show etcd-probe/watch/v1. Pass a"
+            + " file",
+        "{\"schema\": \"etcd-probe/disk/v2\"}|a newer etcd-probe wrote it (etcd-probe/disk/v2, but",
         "{\"schema\": \"etcd-probe/disk/v1\"}|tool is missing"
       })
   void shouldSayInOneLineWhatIsWrongWithAFile(String content, String line) throws Exception {

@@ -170,10 +170,10 @@ class SidecarOptionsTest {
             + " like https://10.0.0.1:2379: an IPv6 address with a zone",
         "canary-key: ''|1: canary-key: has no value",
         "{interval: &a 1s, timeout: *a}|1: interval: anchors (&), references (*) and types (!) are"
-            + " not accepted",
+            + " not supported",
         "interval: !!int 1s|1: interval: anchors (&), references (*) and types (!) are not"
-            + " accepted",
-        "&a {interval: 1s}|1: anchors (&), references (*) and types (!) are not accepted",
+            + " supported",
+        "&a {interval: 1s}|1: anchors (&), references (*) and types (!) are not supported",
         "- interval|1: expected keys and values",
         "just text|1: expected keys and values",
         "'interval: \"hunter2|1: is not YAML: "

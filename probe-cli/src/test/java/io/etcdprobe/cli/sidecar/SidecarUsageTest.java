@@ -75,7 +75,7 @@ class SidecarUsageTest {
                 + ":1: tls_server_conf: unknown key. Did you mean 'tls_server_config'?",
             "etcd-probe: "
                 + web
-                + ":3: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y): make one with"
+                + ":3: basic_auth_users.bob: is not a bcrypt hash (2a, 2b or 2y). Create one with"
                 + " htpasswd -nBC 10 bob");
   }
 

@@ -215,15 +215,15 @@ public record Explanation(
     }
     String names = others.stream().map(UnreadMember::name).collect(Collectors.joining(" and "));
     return Optional.of(
-        "Logs do not show a disk that is slow for less than a second at a time"
-            + (names.isEmpty() ? "" : ", nor all that happened to " + names)
-            + ". Metrics of all members do.");
+        "Logs do not show fsync delays under 1s"
+            + (names.isEmpty() ? "" : ", or everything that happened to " + names)
+            + ". Add the metrics of all members.");
   }
 
   /** Why there is no result, for {@link Status#UNKNOWN}. */
   public String unknown() {
     if (!totals.isEmpty()) {
-      return "metrics that were read once show how much there was, and not when";
+      return "a single scrape shows totals, but not when anything happened";
     }
     long lines =
         sources.stream()
@@ -232,14 +232,14 @@ public record Explanation(
             .sum();
     if (lines == 0) {
       return client((log, client) ->
-              "no line is etcd's own; %s (%s:%d)".formatted(client.text(), log, client.line()))
-          .orElse("no source has anything of etcd at that time");
+              "no etcd log lines; %s (%s:%d)".formatted(client.text(), log, client.line()))
+          .orElse("no etcd logs or metrics in that time range");
     }
     return "no incident in "
         + (lines == 1 ? "1 line" : lines + " lines")
-        + " of etcd"
+        + " from etcd"
         + (working == Working.NOT_COVERED && !members.isEmpty()
-            ? ", but they do not cover the time"
+            ? ", but they do not cover the time range"
             : ", and none shows a working cluster")
         + sources.stream()
             .filter(source -> source.error() != null)

@@ -36,8 +36,8 @@ public record LeaderOutage(
    * most (etcd's FAQ, "What does the etcd warning 'failed to send out heartbeat on time' mean?").
    */
   public static final String EXPERIENCE =
-      "Mostly the disk of that leader does this, then a lack of processor time there, then the"
-          + " network of either member. This is experience and no evidence of this case.";
+      "The usual causes are the leader's disk, then its CPU, then the network. The sources do not"
+          + " confirm any of them.";
 
   /** Takes a copy of the list. */
   public LeaderOutage {

@@ -37,11 +37,11 @@ public record HistogramReading(
         throw new IllegalArgumentException("has buckets that do not ascend");
       }
       if (cumulativeCounts[i] < cumulativeCounts[i - 1]) {
-        throw new IllegalArgumentException("has cumulative counts that fall");
+        throw new IllegalArgumentException("has cumulative counts that decrease");
       }
     }
     if (count != cumulativeCounts[last]) {
-      throw new IllegalArgumentException("has a count that is not that of its +Inf bucket");
+      throw new IllegalArgumentException("has a count that differs from its +Inf bucket");
     }
     if (!Double.isFinite(sum)) {
       throw new IllegalArgumentException("has a sum that is not a finite number");

@@ -19,7 +19,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
 
   static final int MAX_LABEL_CHARS = 1024;
 
-  private static final String NO_NUMBER = "has no number where one should be";
+  private static final String NO_NUMBER = "is missing a number";
 
   /** The line breaks the format. The message has the place, and reads well after "line N". */
   public static final class MalformedException extends Exception {
@@ -64,7 +64,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     try {
       double value = Double.parseDouble(text);
       if (Double.isInfinite(value)) {
-        throw new MalformedException("has a number beyond what a double holds");
+        throw new MalformedException("has a number that is out of range");
       }
       return value;
     } catch (NumberFormatException malformed) {
@@ -89,7 +89,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       skipBlanks();
       Map<String, String> labels = peek() == '{' ? labels() : Map.of();
       if (name == null) {
-        throw new MalformedException("has no name where one should be");
+        throw new MalformedException("is missing a name");
       }
       return new SampleLine(name, labels, value());
     }
@@ -155,7 +155,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       expect('"');
       String quoted = quoted();
       if (quoted.isEmpty()) {
-        throw new MalformedException("has no name where one should be");
+        throw new MalformedException("is missing a name");
       }
       return quoted;
     }
@@ -166,7 +166,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       while (true) {
         char c = peek();
         if (at++ >= line.length()) {
-          throw new MalformedException("has a label value that does not end");
+          throw new MalformedException("has an unterminated label value");
         }
         if (c == '"') {
           return value.toString();
@@ -195,7 +195,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
         at++;
       }
       if (at == start) {
-        throw new MalformedException("has no name where one should be");
+        throw new MalformedException("is missing a name");
       }
       return line.substring(start, at);
     }

@@ -94,13 +94,11 @@ public final class JsonExport {
     try (JsonParser json = factory.createParser(in).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)) {
       values(json);
     } catch (JsonEOFException cut) {
-      throw new IOException("the file ends within a record", cut);
+      throw new IOException("the file ends in the middle of a record", cut);
     } catch (JacksonException broken) {
       JsonLocation at = broken.getLocation();
       throw new IOException(
-          at == null
-              ? "it is nested too deeply"
-              : "line " + at.getLineNr() + " does not go on as JSON does",
+          at == null ? "it is nested too deeply" : "line " + at.getLineNr() + " is not valid JSON",
           broken);
     }
   }

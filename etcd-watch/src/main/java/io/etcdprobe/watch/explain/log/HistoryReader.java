@@ -50,7 +50,7 @@ public final class HistoryReader {
 
   private static final int DEEPEST = 40;
 
-  private static final String TRUNCATED = "breaks off: ";
+  private static final String TRUNCATED = "cannot be read completely: ";
 
   /** An archive may contain itself. */
   private static final int MOST_ARCHIVES = 4;
@@ -123,7 +123,7 @@ public final class HistoryReader {
               path.toString(),
               "has "
                   + (out == 1 ? "a link that leads" : out + " links that lead")
-                  + " out of it: not followed; give what is there too"));
+                  + " outside it (not followed). Pass link targets separately"));
     }
     int before = passed;
     for (Path each : files) {
@@ -184,7 +184,7 @@ public final class HistoryReader {
   private @Nullable SourceFacts archive(
       FileType type, BufferedInputStream in, String name, String path) {
     if (archives == MOST_ARCHIVES) {
-      return SourceFacts.unread(name, "is an archive deep within others; unpack it");
+      return SourceFacts.unread(name, "is nested too deeply in other archives. Unpack it first");
     }
     int before = passed;
     int listed = sources.size();
@@ -245,9 +245,9 @@ public final class HistoryReader {
       case QUERY -> metrics.answer(in, name, path);
       case LINES -> log(in, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
-      case PACKED -> SourceFacts.unread(name, "is packed in a way that is not known; unpack it");
-      case RESULT ->
-          SourceFacts.unread(name, "is a result of etcd-probe, not the past of a cluster");
+      case PACKED ->
+          SourceFacts.unread(name, "has an unsupported compression format. Unpack it first");
+      case RESULT -> SourceFacts.unread(name, "is an etcd-probe result, not a log or metrics");
     };
   }
 

@@ -165,14 +165,14 @@ public final class LogReader {
   /** What is missing of the log that was read last; null if nothing is. */
   public @Nullable String problem() {
     if (streams.mixed()) {
-      return "has lines of several members in turns, and many say nothing of whose they are: give"
-          + " each member's log alone, or take it with names, as by kubectl logs --prefix";
+      return "mixes lines of several members, and many do not name their member. Pass each member's"
+          + " log separately, or use kubectl logs --prefix";
     }
     if (timeless) {
-      return "has no times: when it was, and how long, is unknown";
+      return "has no timestamps, so times and durations are unknown";
     }
     if (foreign.untimed()) {
-      return "has a kill of etcd without its time: dmesg -T shows when it was";
+      return "shows that etcd was killed, but not when. Use dmesg -T";
     }
     return omitted == 0
         ? null

@@ -69,7 +69,7 @@ final class MetricsSources {
   }
 
   private static final String REMEDY =
-      "promtool tsdb dump-openmetrics leaves native histograms out, promtool tsdb dump writes them";
+      "Use promtool tsdb dump, because dump-openmetrics omits native histograms";
 
   private final List<MetricsDump> dumps = new ArrayList<>();
 
@@ -96,8 +96,7 @@ final class MetricsSources {
               new JsonFactory().createParser(in).disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)) {
             new QueryAnswer(source, dump).read(json);
           } catch (JacksonException cut) {
-            throw new IOException(
-                "breaks off, or is no answer of a Prometheus from some place on", cut);
+            throw new IOException("is truncated or is not a Prometheus response", cut);
           }
         });
   }
@@ -124,10 +123,10 @@ final class MetricsSources {
     new PrometheusHistory(server, selector, dump).read(from, to);
     String problem =
         dump.targets().isEmpty()
-            ? "has no metrics of etcd of that time. kubeadm's etcd serves them on 127.0.0.1 only,"
-                + " unless --listen-metrics-urls has an address of the node; k3s and RKE2 need"
-                + " etcd-expose-metrics; EKS, GKE and AKS show none"
-            : problem(dump, "see whether a rule drops it (metricRelabelings)");
+            ? "has no etcd metrics in that time range. kubeadm's etcd serves them on 127.0.0.1"
+                + " only, unless --listen-metrics-urls has an address of the node; k3s and RKE2"
+                + " need etcd-expose-metrics; EKS, GKE and AKS show none"
+            : problem(dump, "Check whether a rule drops it (metricRelabelings)");
     return facts(dump, server.name(), problem);
   }
 
@@ -139,7 +138,7 @@ final class MetricsSources {
           Kind.METRICS,
           0,
           0,
-          "has etcd of %d clusters (%s): none was judged; take the metrics of one"
+          "was skipped because it has metrics of %d etcd clusters (%s). Pass the metrics of one"
               .formatted(clusters.size(), OneLine.brief(String.join(", ", clusters))));
     }
     long scrapes = dump.targets().stream().mapToLong(ScrapedTarget::scrapes).sum();
@@ -154,14 +153,13 @@ final class MetricsSources {
    */
   private static @Nullable String problem(MetricsDump dump, String remedy) {
     if (dump.partial() != null) {
-      return "is incomplete, as a server behind it did not answer (" + dump.partial() + ")";
+      return "is incomplete because a server behind it did not respond (" + dump.partial() + ")";
     }
     if (dump.timeless()) {
-      return "has no time; save pages with curl -i, which writes a Date header before each, again"
-          + " and again";
+      return "has no timestamp. Save the page repeatedly with curl -i, which adds a Date header";
     }
     if (dump.estimated()) {
-      return "has no times; they are estimated, up to two minutes too early";
+      return "has no timestamps, so times are estimated and can be up to 2m early";
     }
     long lacking = dump.targets().stream().filter(target -> !target.hasFdatasyncs()).count();
     return lacking == 0
@@ -169,7 +167,7 @@ final class MetricsSources {
         : "lacks "
             + EtcdMetric.WAL_FSYNC
             + (lacking == dump.targets().size() ? "" : " of " + lacking + " members")
-            + ": whether a disk was slow is unknown; "
+            + ", so disk latency is unknown. "
             + remedy;
   }
 

@@ -257,7 +257,7 @@ public final class MetricsDump {
     if (++samples > MAX_SAMPLES) {
       throw new SourceException(
           Kind.TOO_LARGE,
-          "has more than 8 million samples of etcd; take a shorter time or one cluster");
+          "has more than 8 million etcd samples. Use a shorter time range or one cluster");
     }
     taker.add(nanos, value);
   }
@@ -281,7 +281,7 @@ public final class MetricsDump {
     if (target == null) {
       if (targets.size() == MAX_TARGETS) {
         throw new SourceException(
-            Kind.TOO_LARGE, "has more than " + MAX_TARGETS + " members; take those of one cluster");
+            Kind.TOO_LARGE, "has more than " + MAX_TARGETS + " members. Select one cluster");
       }
       target =
           new ScrapedTarget(
@@ -290,7 +290,7 @@ public final class MetricsDump {
     }
     if (++series > MAX_SERIES) {
       throw new SourceException(
-          Kind.TOO_LARGE, "has more series of etcd than 300 members; take those of one cluster");
+          Kind.TOO_LARGE, "has more etcd series than 300 members produce. Select one cluster");
     }
     return target.column(Series.of(family, new SampleLine(name, etcds, Double.NaN)));
   }
@@ -317,7 +317,7 @@ public final class MetricsDump {
     int begin = line.indexOf(" {count:");
     int end = line.lastIndexOf('}');
     if (begin < 0 || end < begin || end + 2 > line.length()) {
-      throw new MalformedException("has no number where one should be");
+      throw new MalformedException("is missing a number");
     }
     SampleLine sample = SampleLine.parse(line.substring(0, begin) + " 0");
     if (!line.regionMatches(0, lastHistogram, 0, begin) || lastHistogram.length() != begin) {
@@ -346,7 +346,7 @@ public final class MetricsDump {
   private static long nanos(double time) throws MalformedException {
     double seconds = time > MILLIS_FROM ? time / 1e3 : time;
     if (!(seconds > 0 && seconds < LAST_SECOND)) {
-      throw new MalformedException("has a time that is none");
+      throw new MalformedException("has an invalid timestamp");
     }
     return Math.round(seconds * 1e3) * 1_000_000L;
   }

@@ -70,26 +70,26 @@ final class PrometheusFault {
       return fault(
           server,
           Kind.UNAVAILABLE,
-          "answers "
+          "returned HTTP "
               + status
               + quoted
-              + "; try again, with a shorter time, or with fewer members by --select");
+              + ". Try again, use a shorter time range, or choose fewer members with --select");
     }
     if (page && status < 400) {
       return fault(
           server,
           Kind.GARBAGE,
-          "answers with a web page" + quoted + "; if that is a login, give " + USERS);
+          "returned a web page" + quoted + ". If that is a login page, pass " + USERS);
     }
     if (page || message.isEmpty() || status == 404) {
       return fault(
           server,
           Kind.GARBAGE,
-          "answers "
+          "returned HTTP "
               + status
               + quoted
-              + ", not as a Prometheus does; give the URL before /api/v1, which ends in /prometheus"
-              + " for Mimir and in /select/0/prometheus for VictoriaMetrics' vmselect");
+              + ", which is not a Prometheus response. Pass the URL before /api/v1, which ends in"
+              + " /prometheus for Mimir and in /select/0/prometheus for VictoriaMetrics' vmselect");
     }
     return fault(server, Kind.GARBAGE, message);
   }
@@ -97,28 +97,34 @@ final class PrometheusFault {
   private static String redirected(String location) {
     int query = location.indexOf("/api/v1/query");
     return query > 0
-        ? "redirects to " + OneLine.brief(location.substring(0, query)) + "; give that URL"
+        ? "redirects to " + OneLine.brief(location.substring(0, query)) + ". Pass that URL"
         : "redirects to "
             + OneLine.brief(location.replaceFirst("[?#].*", ""))
-            + "; if that is a login, give "
+            + ". If that is a login page, pass "
             + USERS;
   }
 
   private static String forbidden(
       PrometheusServer server, int status, String message, String quoted) {
     if (TENANT.matcher(message).find()) {
-      return "answers " + status + quoted + "; name the tenant with --header 'X-Scope-OrgID: NAME'";
-    }
-    if (AMAZON.matcher(message + server.url().getHost()).find()) {
-      return "answers "
+      return "returned HTTP "
           + status
           + quoted
-          + "; Amazon's servers want signed requests (SigV4), which etcd-probe does not send: run"
-          + " aws-sigv4-proxy and give its URL";
+          + ". Set the tenant with --header 'X-Scope-OrgID: NAME'";
+    }
+    if (AMAZON.matcher(message + server.url().getHost()).find()) {
+      return "returned HTTP "
+          + status
+          + quoted
+          + ". Amazon requires signed requests (SigV4), which etcd-probe does not send. Run"
+          + " aws-sigv4-proxy and pass its URL";
     }
     return server.headers().containsKey("Authorization")
-        ? "answers " + status + quoted + ": the token or the user may not read metrics there"
-        : "answers " + status + quoted + "; give " + USERS + ", or --cert and --key";
+        ? "returned HTTP "
+            + status
+            + quoted
+            + ". Check that the token or user is allowed to read metrics"
+        : "returned HTTP " + status + quoted + ". Pass " + USERS + ", or --cert and --key";
   }
 
   /** The error without the question, or the title of a web page. */
@@ -144,16 +150,16 @@ final class PrometheusFault {
     String text =
         switch (failure) {
           case UnknownHostException _ ->
-              (proxy.isEmpty() ? "the host " + host : proxy) + " has no address";
+              (proxy.isEmpty() ? "the host " + host : proxy) + " cannot be resolved";
           case ConnectException _ ->
-              "nothing listens "
+              "nothing is listening "
                   + (proxy.isEmpty() ? "there" : "at " + proxy)
-                  + ", or a firewall is between";
+                  + ", or a firewall blocks the connection";
           case SocketTimeoutException _ ->
-              "no answer within "
+              "timed out after "
                   + server.timeout().toMillis() / 1e3
-                  + "s; give a longer --timeout, or a shorter time";
-          case JacksonException _ -> "the answer breaks off, or is no JSON from some place on";
+                  + "s. Use a longer --timeout or a shorter time range";
+          case JacksonException _ -> "the response is truncated or is not valid JSON";
           case SSLException _ -> tls(TlsFault.explain(host, causes));
           default -> OneLine.brief(String.valueOf(failure.getMessage()));
         };

@@ -149,7 +149,7 @@ public final class PrometheusHistory {
     if (clusters.size() > 1) {
       throw new SourceException(
           Kind.OTHER,
-          "%s: has etcd of %d clusters; choose one: %s%s"
+          "%s: has metrics of %d etcd clusters. Choose one: %s%s"
               .formatted(
                   server.name(),
                   clusters.size(),

@@ -120,7 +120,7 @@ public record PrometheusServer(
       connection =
           (HttpURLConnection) new URI(fits ? joined : address).toURL().openConnection(proxy);
     } catch (URISyntaxException impossible) {
-      throw new SourceException(Kind.OTHER, address + " is no URL", impossible);
+      throw new SourceException(Kind.OTHER, address + " is not a URL", impossible);
     }
     if (connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(tls.getSocketFactory());

@@ -59,8 +59,8 @@ final class UntimedPage {
       } else if (collected == UNKNOWN) {
         throw new SourceException(
             Kind.GARBAGE,
-            "has samples without a time; save pages with curl -i, which writes a Date header before"
-                + " each, or dump them with promtool tsdb dump-openmetrics");
+            "has samples without timestamps. Save pages with curl -i, which adds a Date header, or"
+                + " dump them with promtool tsdb dump-openmetrics");
       }
       long at = Math.max(collected, before == UNKNOWN ? collected : before + SECOND);
       samples.forEach(sample -> sample.taker.add(at, sample.value));

@@ -343,10 +343,10 @@ class MetricsParserTest {
     assertNoHistogram("has no +Inf bucket", "_bucket{le=\"1\"} 3", "_count 3", "_sum 1");
     assertNoHistogram("has no +Inf bucket", "_count 3", "_sum 1");
     assertNoHistogram(
-        "cumulative counts that fall", "_bucket{le=\"1\"} 4", inf, "_count 3", "_sum 1");
+        "cumulative counts that decrease", "_bucket{le=\"1\"} 4", inf, "_count 3", "_sum 1");
     assertNoHistogram("has no sum or no count", inf, "_sum 1");
     assertNoHistogram("has no sum or no count", inf, "_count 3");
-    assertNoHistogram("a count that is not that", inf, "_count 4", "_sum 1");
+    assertNoHistogram("a count that differs", inf, "_count 4", "_sum 1");
     assertNoHistogram("not a finite number", inf, "_count 3", "_sum NaN");
     assertNoHistogram("a bucket without the label le", "_bucket 3", inf, "_count 3", "_sum 1");
     assertNoHistogram("repeats a bucket", inf, inf, "_count 3", "_sum 1");
@@ -358,7 +358,7 @@ class MetricsParserTest {
     assertNoHistogram("that is not a whole number", "_bucket{le=\"+Inf\"} 1e18", "_count 3");
     assertNoHistogram("that is not a whole number", "_bucket{le=\"+Inf\"} NaN", "_count 3");
     assertNoHistogram("with the bound NaN", "_bucket{le=\"NaN\"} 3", inf, "_count 3", "_sum 1");
-    assertNoHistogram("no number", "_bucket{le=\"fast\"} 3", inf, "_count 3", "_sum 1");
+    assertNoHistogram("missing a number", "_bucket{le=\"fast\"} 3", inf, "_count 3", "_sum 1");
     assertNoHistogram(
         "different buckets",
         inf,
@@ -387,29 +387,29 @@ class MetricsParserTest {
         "etcd_server_has_leader{} 1                          | repeats a series",
         "etcd_server_is_leader                               | neither a comment nor a sample",
         "etcd_server_is_leader 1 2 3                         | more text after",
-        "etcd_server_is_leader 1 soon                        | no number",
+        "etcd_server_is_leader 1 soon                        | missing a number",
         "etcd_server_is_leader{a=\"1\"                       | lacks a , in its labels",
-        "etcd_server_is_leader{a=\"1} 1                      | a label value that does not end",
+        "etcd_server_is_leader{a=\"1} 1                      | an unterminated label value",
         "etcd_server_is_leader{a=\"\\                        | unknown escape",
         "etcd_server_is_leader{a=\"\\t\"} 1                  | unknown escape",
         "etcd_server_is_leader{a=1} 1                        | lacks a \"",
         "etcd_server_is_leader{a} 1                          | lacks a =",
         "etcd_server_is_leader{a=\"1\" b=\"2\"} 1            | lacks a ,",
         "etcd_server_is_leader{a=\"1\",a=\"2\"} 1            | a label twice",
-        "etcd_server_is_leader{1a=\"1\"} 1                   | no name",
+        "etcd_server_is_leader{1a=\"1\"} 1                   | missing a name",
         "etcd_server_is_leader{a:b=\"1\"} 1                  | lacks a =",
-        "etcd_server_is_leader{,} 1                          | no name",
+        "etcd_server_is_leader{,} 1                          | missing a name",
         "etcd_server_is_leader{__name__=\"b\"} 1             | has its name as a label",
         "etcd_server_is_leader{\"b\"} 1                      | lacks a =",
-        "etcd_server_is_leader{\"\"=\"1\"} 1                 | no name",
+        "etcd_server_is_leader{\"\"=\"1\"} 1                 | missing a name",
         "etcd_server_is_leader@ 1                            | neither a comment nor a sample",
         "{\"etcd_server_is_leader\",\"b\"} 1                 | lacks a =",
         "{\"etcd_server_is_leader\" a=\"1\"} 1               | lacks a ,",
         "{\"etcd_server_is_leader\".a=\"1\"} 1               | lacks a ,",
-        "{\"etcd_server_is_leader\"}                         | no number",
-        "{\"etcd_server_is_leader\",a=\"1} 1                 | a label value that does not end",
-        "etcd_server_is_leader 1e999                         | beyond what a double holds",
-        "etcd_server_is_leader +nan                          | no number",
+        "{\"etcd_server_is_leader\"}                         | missing a number",
+        "{\"etcd_server_is_leader\",a=\"1} 1                 | an unterminated label value",
+        "etcd_server_is_leader 1e999                         | out of range",
+        "etcd_server_is_leader +nan                          | missing a number",
         "# TYPE etcd_server_is_leader                        | an unknown type",
         "# TYPE etcd_server_is_leader gague                  | an unknown type",
         "# TYPE etcd_server_is_leader gauge 1                | an unknown type",

@@ -68,7 +68,7 @@ class AskedTimeTest {
     reader.read(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), "k3s.log");
 
     assertThat(reader.explain("test").unknown())
-        .endsWith("a client did not reach 10.0.0.2:2379: connection refused (k3s.log:3)");
+        .endsWith("a client could not reach 10.0.0.2:2379: connection refused (k3s.log:3)");
   }
 
   /** The only lines of the night are of its first minutes. */

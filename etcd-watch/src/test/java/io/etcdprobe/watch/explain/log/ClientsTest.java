@@ -41,8 +41,8 @@ class ClientsTest {
     assertThat(incident.clients())
         .map(ClientRequests::text)
         .containsExactly(
-            "[fd00::9] had 1 slow request at m1.log (30 MB with the answers)",
-            "10.0.0.7 had 6 slow requests at m1.log (550 B with the answers)");
+            "[fd00::9] had 1 slow request at m1.log (30 MB including responses)",
+            "10.0.0.7 had 6 slow requests at m1.log (550 B including responses)");
     assertThat(incident.course()).isEqualTo(incident(SLOW).course());
   }
 

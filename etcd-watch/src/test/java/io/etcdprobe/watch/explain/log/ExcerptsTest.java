@@ -190,14 +190,14 @@ class ExcerptsTest {
 
     assertThat(unknown(refused))
         .isEqualTo(
-            "no incident in 1 line of etcd, and none shows a working cluster; the first error is"
+            "no incident in 1 line from etcd, and none shows a working cluster; the first error is"
                 + " auth: revision in header is old (m1.log:1)");
     assertThat(unknown(refused + line.formatted(2, "E", "auth: cannot delete 'root' user")))
         .endsWith("the first error is cannot delete 'root' user (m1.log:2)");
     assertThat(unknown("Dec 01 06:30:01 cp7 etcd[812]: failed to revoke 7 (\"lease expired\")\n"))
         .endsWith("the first error is failed to revoke 7 (\"lease expired\") (m1.log:1)");
     assertThat(unknown("Dec 01 06:30:01 cp7 etcd[812]: purged something\n"))
-        .isEqualTo("no incident in 1 line of etcd, and none shows a working cluster");
+        .isEqualTo("no incident in 1 line from etcd, and none shows a working cluster");
   }
 
   private static String unknown(String log) {

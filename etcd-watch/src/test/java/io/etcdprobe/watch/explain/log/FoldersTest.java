@@ -102,7 +102,7 @@ class FoldersTest {
 
     assertThat(explanation.incidents()).hasSize(1);
     assertThat(explanation.sources().getLast().problem())
-        .startsWith("breaks off: ")
+        .startsWith("cannot be read completely: ")
         .doesNotContain("null");
   }
 
@@ -118,8 +118,8 @@ class FoldersTest {
         .contains(
             SourceFacts.unread(
                 directory + ": 2 other files",
-                "of which 1 was not read: m2.log.bz2 is packed in a way that is not known; unpack"
-                    + " it"));
+                "of which 1 was not read: m2.log.bz2 has an unsupported compression format. Unpack"
+                    + " it first"));
   }
 
   private static byte[] zipOfTwoLogs() throws IOException {
@@ -173,7 +173,7 @@ class FoldersTest {
     assertThat(explanation.incidents()).as("cut at %d", length).isNotEmpty();
     assertThat(explanation.sources().getLast().problem())
         .as("cut at %d", length)
-        .startsWith("breaks off: ");
+        .startsWith("cannot be read completely: ");
   }
 
   @Test

@@ -79,7 +79,7 @@ class HistoryReaderTest {
             tuple(
                 folder.toString(),
                 0L,
-                "has a link that leads out of it: not followed; give what is there too"));
+                "has a link that leads outside it (not followed). Pass link targets separately"));
   }
 
   @ParameterizedTest
@@ -248,8 +248,8 @@ class HistoryReaderTest {
         .extracting(SourceFacts::problem)
         .containsExactly(
             null,
-            "is a result of etcd-probe, not the past of a cluster",
-            "is packed in a way that is not known; unpack it");
+            "is an etcd-probe result, not a log or metrics",
+            "has an unsupported compression format. Unpack it first");
   }
 
   @Test
@@ -267,7 +267,7 @@ class HistoryReaderTest {
     reader.read(new ByteArrayInputStream(cut), "m3.log.gz");
     Explanation explanation = reader.explain("test");
 
-    assertThat(explanation.sources().getFirst().problem()).startsWith("breaks off");
+    assertThat(explanation.sources().getFirst().problem()).startsWith("cannot be read completely");
     assertThat(explanation.sources().getFirst().understood()).isPositive();
     assertThat(explanation.incidents()).isNotEmpty();
   }

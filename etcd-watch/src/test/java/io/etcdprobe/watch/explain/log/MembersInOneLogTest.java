@@ -203,7 +203,7 @@ class MembersInOneLogTest {
 
     assertThat(explanation.status()).isEqualTo(Status.OPEN);
     assertThat(explanation.sources().getFirst().problem())
-        .startsWith("has lines of several members in turns");
+        .startsWith("mixes lines of several members");
     assertThat(explanation.incidents())
         .allSatisfy(incident -> {
           assertThat(incident.culprit()).isEmpty();

@@ -43,8 +43,7 @@ class NativeHistogramTest {
         .extracting(Suspect::cause)
         .doesNotContain(Cause.CPU_STARVED);
     assertThat(explanation.sources().getFirst().problem())
-        .startsWith(
-            "lacks etcd_disk_wal_fsync_duration_seconds: whether a disk was slow is unknown");
+        .startsWith("lacks etcd_disk_wal_fsync_duration_seconds, so disk latency is unknown");
   }
 
   /** Many late heartbeats would be a sign of a missing processor if the disk were known. */

@@ -68,7 +68,7 @@ class OtherProgramsTest {
 
     assertThat(explanation.unknown())
         .isEqualTo(
-            "no line is etcd's own; a client did not reach 10.0.0.1:2379: no route to host"
+            "no etcd log lines; a client could not reach 10.0.0.1:2379: no route to host"
                 + " (kube-system_kube-apiserver-cp1_%s/kube-apiserver/0.log:1)"
                     .formatted("0f".repeat(16)));
     assertThat(explanation.unseen())
@@ -97,7 +97,7 @@ class OtherProgramsTest {
 
     assertThat(explained().unknown())
         .contains(
-            "a client did not reach etcd: authentication handshake failed: context deadline"
+            "a client could not reach etcd: authentication handshake failed: context deadline"
                 + " exceeded")
         .endsWith("0.log:3)");
   }

@@ -93,7 +93,7 @@ class SlowReadsTest {
 
     assertThat(overload(zap))
         .containsExactly(
-            "answered 80 requests too slowly, up to 1.08s:"
+            "had 80 slow requests, up to 1.08s:"
                 + " 67 lists of pods/* (4100 keys, 31 MB on average)");
     assertThat(overload(capnslog)).isEqualTo(overload(zap));
     assertThat(zap.blames())

@@ -282,7 +282,7 @@ class StoreFormatsTest {
     byte[] tar = mustGather();
     Explanation cut = FormatsTest.explained(Arrays.copyOf(tar, tar.length - 3_000));
 
-    assertThat(cut.sources().getLast().problem()).startsWith("breaks off: ");
+    assertThat(cut.sources().getLast().problem()).startsWith("cannot be read completely: ");
     assertThat(cut.members()).isNotEmpty();
   }
 

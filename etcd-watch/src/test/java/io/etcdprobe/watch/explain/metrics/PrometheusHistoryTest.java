@@ -189,8 +189,8 @@ class PrometheusHistoryTest {
           .isInstanceOf(SourceException.class)
           .hasMessage(
               server.url()
-                  + ": has etcd of 2 clusters; choose one: --select 'cluster=\"dev\"' or --select"
-                  + " 'cluster=\"prod\"'");
+                  + ": has metrics of 2 etcd clusters. Choose one: --select 'cluster=\"dev\"' or"
+                  + " --select 'cluster=\"prod\"'");
       assertDiskOf("etcd-cp1", explained(server, "{cluster=\"prod\"}"));
       assertThat(explained(server, "cluster=\"dev\"").status()).isEqualTo(Status.QUIET);
     }
@@ -240,7 +240,7 @@ class PrometheusHistoryTest {
             .flatMap(List::stream)
             .toList();
 
-    assertThatThrownBy(() -> explained(all)).hasMessageContaining("has etcd of 3 clusters");
+    assertThatThrownBy(() -> explained(all)).hasMessageContaining("has metrics of 3 etcd clusters");
   }
 
   /** k3s is one program: its agents have etcd's metrics, too, all zero. */
@@ -307,7 +307,7 @@ class PrometheusHistoryTest {
       assertThat(explanation.sources())
           .extracting(SourceFacts::problem)
           .containsExactly(
-              "is incomplete, as a server behind it did not answer (No StoreAPIs matched)");
+              "is incomplete because a server behind it did not respond (No StoreAPIs matched)");
     }
   }
 
@@ -323,8 +323,8 @@ class PrometheusHistoryTest {
     assertThat(explanation.status()).isEqualTo(Status.OPEN);
     assertThat(explanation.sources().getFirst().problem())
         .isEqualTo(
-            "lacks etcd_disk_wal_fsync_duration_seconds: whether a disk was slow is unknown; see"
-                + " whether a rule drops it (metricRelabelings)");
+            "lacks etcd_disk_wal_fsync_duration_seconds, so disk latency is unknown. Check whether"
+                + " a rule drops it (metricRelabelings)");
   }
 
   /** Many drop what begins with process_. */
@@ -401,7 +401,7 @@ class PrometheusHistoryTest {
 
     assertThat(explanation.status()).isEqualTo(Status.UNKNOWN);
     assertThat(explanation.sources().getFirst().problem())
-        .startsWith("has no metrics of etcd of that time.")
+        .startsWith("has no etcd metrics in that time range.")
         .contains("--listen-metrics-urls");
   }
 

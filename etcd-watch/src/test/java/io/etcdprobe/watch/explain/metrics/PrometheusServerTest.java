@@ -83,34 +83,35 @@ class PrometheusServerTest {
       quoteCharacter = '`',
       value = {
         // Mimir without a tenant
-        "401||no org id|answers 401 (no org id); name the tenant with --header 'X-Scope-OrgID:"
+        "401||no org id|returned HTTP 401 (no org id). Set the tenant with --header 'X-Scope-OrgID:"
             + " NAME'",
         // Amazon's
-        "403||{\"message\":\"Missing Authentication Token\"}|Amazon's servers want signed requests",
+        "403||{\"message\":\"Missing Authentication Token\"}|Amazon requires signed requests",
         // Google's
-        "403||{\"error\":{\"code\":403,\"message\":\"Permission denied\",\"status\":\"X\"}}|answers"
-            + " 403 (Permission denied); give --token-file",
-        "401||<html><title>401 Authorization Required</title>|(401 Authorization Required); give"
+        "403||{\"error\":{\"code\":403,\"message\":\"Permission"
+            + " denied\",\"status\":\"X\"}}|returned HTTP 403 (Permission denied). Pass"
+            + " --token-file",
+        "401||<html><title>401 Authorization Required</title>|(401 Authorization Required). Pass"
             + " --token-file, or --user",
-        "302|https://sso.example/auth?state=secret||redirects to https://sso.example/auth; if that"
-            + " is a login",
-        "301|https://p.example/prom/api/v1/query?query=x||redirects to https://p.example/prom; give"
+        "302|https://sso.example/auth?state=secret||redirects to https://sso.example/auth. If that"
+            + " is a login page",
+        "301|https://p.example/prom/api/v1/query?query=x||redirects to https://p.example/prom. Pass"
             + " that URL",
-        "308|/prom/api/v1/query||/prom; give that URL",
-        "200||<!DOCTYPE html><html><head><title>Sign in</title>|answers with a web page (Sign in);"
-            + " if that is a login",
-        "404||404 page not found|(404 page not found), not as a Prometheus does; give the URL"
-            + " before /api/v1",
+        "308|/prom/api/v1/query||/prom. Pass that URL",
+        "200||<!DOCTYPE html><html><head><title>Sign in</title>|returned a web page (Sign in). If"
+            + " that is a login page",
+        "404||404 page not found|(404 page not found), which is not a Prometheus response. Pass the"
+            + " URL before /api/v1",
         "400||{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"parse error: unexpected"
             + " end\"}|parse error: unexpected end",
         "422||{\"status\":\"error\",\"error\":\"error when exporting data for"
             + " query={__name__=~'etcd_b.+'}[1800s]: cannot select more than"
             + " -search.maxSamplesPerQuery=1 samples\"}|cannot select more than"
-            + " -search.maxSamplesPerQuery=1 samples); try again, with a shorter time",
-        "503|||answers 503; try again",
+            + " -search.maxSamplesPerQuery=1 samples). Try again, use a shorter time range",
+        "503|||returned HTTP 503. Try again",
         "200||{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[{\"metric\"|the"
-            + " answer breaks off",
-        "200||{}|answers 200, not as a Prometheus does"
+            + " response is truncated",
+        "200||{}|returned HTTP 200, which is not a Prometheus response"
       })
   void shouldSayWhatIsWrongAndWhatToDo(int status, String location, String body, String reason)
       throws Exception {
@@ -150,19 +151,22 @@ class PrometheusServerTest {
     assertThatThrownBy(() ->
             server("http://127.0.0.1:1", Map.of())
                 .query("up", 1_000_000_000L, new MetricsDump(Set.of())))
-        .hasMessage("http://127.0.0.1:1: nothing listens there, or a firewall is between");
+        .hasMessage(
+            "http://127.0.0.1:1: nothing is listening there, or a firewall blocks the connection");
   }
 
   @Test
   void shouldNameNoParametersInErrors() throws Exception {
     assertThatThrownBy(() -> ask("http://127.0.0.1:1/?apikey=secret", Proxy.NO_PROXY))
-        .hasMessage("http://127.0.0.1:1/: nothing listens there, or a firewall is between");
+        .hasMessage(
+            "http://127.0.0.1:1/: nothing is listening there, or a firewall blocks the connection");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "127.0.0.1, 'nothing listens at the proxy 127.0.0.1:1, or a firewall is between'",
-    "proxy.invalid, the proxy proxy.invalid:1 has no address"
+    "127.0.0.1, 'nothing is listening at the proxy 127.0.0.1:1, or a firewall blocks the"
+        + " connection'",
+    "proxy.invalid, the proxy proxy.invalid:1 cannot be resolved"
   })
   void shouldSayThatItIsTheProxyThatDoesNotAnswer(String host, String reason) {
     Proxy proxy = new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(host, 1));

@@ -69,8 +69,8 @@ public final class ExplainText {
       page.text(
           "The "
               + AT_LENGTH
-              + " worst incidents are shown at length; --from and --to choose others, and --format"
-              + " json has them all.");
+              + " worst incidents are shown in detail. Select others with --from and --to, or get"
+              + " all with --format json.");
       page.blank();
     }
     explanation
@@ -102,21 +102,18 @@ public final class ExplainText {
     if (explanation.zoneAssumed()) {
       page.labelled(
           "note",
-          "some lines name no time zone; "
+          "some lines have no time zone, so "
               + times.zone()
-              + " was taken (--timezone gives another one)");
+              + " was assumed (change it with --timezone)");
     }
     if (!explanation.electionsKnown() && !explanation.members().isEmpty()) {
-      page.labelled(
-          "note",
-          "the logs have no lines of level info, which record elections: whether there were any is"
-              + " unknown");
+      page.labelled("note", "elections are unknown because the logs have no info-level lines");
     }
     if (explanation.dropped() > 0) {
       page.labelled(
           "note",
           Quantity.count(explanation.dropped(), "line was", "lines were")
-              + " left out, as they name more members than a cluster has");
+              + " skipped because the input names too many members for one cluster");
     }
     page.blank();
   }
@@ -126,8 +123,8 @@ public final class ExplainText {
         switch (source.kind()) {
           case LOG ->
               source.understood() == 0
-                  ? ": nothing of etcd in " + Quantity.count(source.lines(), "line", "lines")
-                  : ": " + Quantity.count(source.understood(), "line", "lines") + " of etcd";
+                  ? ": no etcd messages in " + Quantity.count(source.lines(), "line", "lines")
+                  : ": " + Quantity.count(source.understood(), "line", "lines") + " from etcd";
           case METRICS -> ": " + Quantity.count(source.lines(), "scrape", "scrapes");
           case OTHER -> "";
         };
@@ -152,7 +149,7 @@ public final class ExplainText {
     for (UnreadMember other : explanation.others()) {
       page.labelled(
           other.name(),
-          "nothing was read of it" + (other.address() == null ? "" : "; " + other.address()));
+          "no logs or metrics" + (other.address() == null ? "" : "; " + other.address()));
     }
     page.labelled(
         "timing",
@@ -160,7 +157,7 @@ public final class ExplainText {
             .formatted(
                 LatencyText.of(explanation.timing().heartbeatNanos()),
                 LatencyText.of(explanation.timing().election().toNanos()),
-                explanation.timingKnown() ? "" : " (assumed: no source has it)"));
+                explanation.timingKnown() ? "" : " (assumed, not in the sources)"));
     page.blank();
   }
 
@@ -170,15 +167,15 @@ public final class ExplainText {
     }
     return (member.log() == null ? "" : "log, ")
         + (member.metrics().time().nanos() == 0
-            ? "metrics, read once"
-            : "metrics each " + LatencyText.of(member.metrics().stepNanos()));
+            ? "metrics, one scrape"
+            : "metrics every " + LatencyText.of(member.metrics().stepNanos()));
   }
 
   private void totals() {
     if (explanation.totals().isEmpty()) {
       return;
     }
-    page.heading("since the process began");
+    page.heading("since etcd started");
     for (ProcessTotals totals : explanation.totals()) {
       page.labelled(
           totals.member(),
@@ -187,7 +184,7 @@ public final class ExplainText {
                   ? ""
                   : ", since " + times.day(totals.since().getEpochSecond() * 1_000_000_000L)));
     }
-    page.text("  One page of metrics does not show when it was.");
+    page.text("  A single scrape does not show when this happened.");
     page.blank();
   }
 
@@ -209,12 +206,12 @@ public final class ExplainText {
           (each.time().nanos() == 0 ? "" : LatencyText.of(each.time().nanos()) + ", ")
               + IncidentSummary.impact(explanation, each)
               + ": "
-              + each.culprit().map(IncidentSummary::culprit).orElse("nobody can be named"),
+              + each.culprit().map(IncidentSummary::culprit).orElse("cause unknown"),
           when.length() + 1);
     }
     page.blank();
     if (explanation.blames().size() > 1 || shown.size() < all.size()) {
-      page.heading("who is to blame");
+      page.heading("incidents by member");
       for (Blame blame : explanation.blames()) {
         page.labelled(
             "",

@@ -63,7 +63,7 @@ public final class IncidentSummary {
       case QUIET -> "no incident in " + LatencyText.of(explanation.time().nanos());
       case OPEN ->
           Quantity.count(incidents, "incident", "incidents")
-              + ", nobody can be named"
+              + ", cause unknown"
               + next(explanation.incidents());
       case EXPLAINED -> explained(explanation);
     };
@@ -74,7 +74,7 @@ public final class IncidentSummary {
     return incidents.stream().min(Incident.WORST_FIRST).stream()
         .flatMap(worst -> worst.missing().stream())
         .findFirst()
-        .map(missing -> "; surer with " + missing.split(" (of|from) that |: ", 2)[0])
+        .map(missing -> "; add " + missing.split(" from that | \\(to |: ", 2)[0])
         .orElse("");
   }
 
@@ -82,7 +82,7 @@ public final class IncidentSummary {
     List<Incident> incidents = explanation.incidents();
     Blame first = explanation.blames().getFirst();
     if (incidents.stream().min(Incident.WORST_FIRST).flatMap(Incident::culprit).isEmpty()) {
-      return "nobody can be named for the worst of %d incidents; %s caused %s: %s"
+      return "no cause found for the worst of %d incidents; %s caused %s: %s"
           .formatted(
               incidents.size(),
               first.member(),
@@ -117,7 +117,7 @@ public final class IncidentSummary {
       return Quantity.count(incident.elections(), "election", "elections");
     }
     return incident.impact() == Impact.LEADERSHIP
-        ? "no leader for a time"
+        ? "temporarily no leader"
         : explanation.electionsKnown() ? "no election" : "elections unknown";
   }
 

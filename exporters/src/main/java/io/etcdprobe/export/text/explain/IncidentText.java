@@ -76,14 +76,14 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
   }
 
   private void open(Incident incident) {
-    page.labelled("culprit", "nobody can be named: the sources do not show enough");
+    page.labelled("culprit", "unknown (not enough evidence)");
     outage(incident);
     for (Suspect suspect : incident.suspects()) {
       page.labelled("possible", suspect(suspect));
       evidence(suspect.evidence());
     }
     missing(incident);
-    incident.experience().ifPresent(usual -> page.labelled("experience", usual));
+    incident.experience().ifPresent(usual -> page.labelled("hint", usual));
   }
 
   /** Which members lost which leader when, and which were missing for a quorum. */
@@ -94,17 +94,17 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
     }
     long from = outage.time().fromNanos();
     String end = outage.ended() ? " to " + times.second(outage.time().toNanos()) : " on";
-    String time = LineOrder.is(from) ? "for a time" : "from " + times.second(from) + end;
+    String time = LineOrder.is(from) ? "temporarily" : "from " + times.second(from) + end;
     if (outage.quorumLost()) {
       page.labelled(
           "quorum",
-          "lost %s: %s did not reach %s, of %d members"
+          "lost %s: %s could not reach %s (%d members)"
               .formatted(
                   time, outage.member(), String.join(" and ", outage.out()), outage.voters()));
     } else if (outage.leader() != null && !outage.leader().equals(outage.member())) {
       page.labelled(
           "leader",
-          outage.member() + " had none " + time + ", after it lost " + place(outage.leader()));
+          outage.member() + " had no leader " + time + ", after it lost " + place(outage.leader()));
     }
   }
 
@@ -133,12 +133,12 @@ record IncidentText(Explanation explanation, Page page, TimeText times) {
   /** Where it stands: of several the worst. */
   private static String where(Event event) {
     boolean several = event.count() > 1 && !event.origin().metrics();
-    return event.origin().text() + (several ? event.timed() ? ", the worst" : ", one" : "");
+    return event.origin().text() + (several ? event.timed() ? ", slowest" : ", example" : "");
   }
 
   private void missing(Incident incident) {
     for (String missing : incident.missing()) {
-      page.labelled("surer with", missing);
+      page.labelled("missing", missing);
     }
   }
 }

@@ -58,8 +58,8 @@ class ExplainTextTest {
     assertThat(text(Explanations.overloaded(), PLAIN))
         .contains(
             """
-              evidence       m1 answered 80 requests too slowly, up to 3.2s: 62 lists of
-                             pods/* (4100 keys, 31 MB on average) (m1.log:18, the worst)
+              evidence       m1 had 80 slow requests, up to 3.2s: 62 lists of pods/* (4100
+                             keys, 31 MB on average) (m1.log:18, slowest)
             """);
   }
 
@@ -68,27 +68,27 @@ class ExplainTextTest {
     assertThat(result(Explanations.stalledLeader()))
         .isEqualTo("CRITICAL  m1: disk stalls (97% sure)");
     assertThat(result(Explanations.open()))
-        .isEqualTo("UNKNOWN  1 incident, nobody can be named; surer with logs of m1");
+        .isEqualTo("UNKNOWN  1 incident, cause unknown; add logs of m1");
     assertThat(result(Explanations.quiet())).isEqualTo("OK  No incident in 2h");
   }
 
   @Test
   void shouldSayWhatLogsWithoutAnIncidentDoNotShow() {
     assertThat(text(Explanations.quiet(), PLAIN).replaceAll("\\s+", " "))
-        .contains("slow for less than a second at a time. Metrics of all members do.");
-    assertThat(text(Explanations.open(), PLAIN)).doesNotContain("Metrics of all members do");
+        .contains("fsync delays under 1s. Add the metrics of all members.");
+    assertThat(text(Explanations.open(), PLAIN)).doesNotContain("Add the metrics of all members");
   }
 
   @Test
   void shouldSayWhatIsMissingWhereNobodyIsNamed() {
     assertThat(text(Explanations.open(), PLAIN))
-        .contains("nobody can be named", "surer with", "logs of m1");
+        .contains("not enough evidence", "missing", "logs of m1");
   }
 
   @Test
   void shouldNotDenyElectionsOfWhichTheLogsWouldNotTell() {
     assertThat(text(Explanations.warningsOnly(), PLAIN))
-        .contains("elections unknown", "no lines of level info")
+        .contains("elections unknown", "no info-level lines")
         .doesNotContain("no election");
   }
 

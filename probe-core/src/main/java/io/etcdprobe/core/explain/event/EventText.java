@@ -11,7 +11,7 @@ public final class EventText {
 
   /**
    * The same with the error that the line states, or with what slow requests read or wrote: {@code
-   * ended by an error: crc mismatch}.
+   * exited with an error: crc mismatch}.
    */
   public static String stated(Event event) {
     String quote = event.quote();

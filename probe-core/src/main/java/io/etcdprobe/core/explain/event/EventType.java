@@ -11,15 +11,15 @@ public enum EventType implements Keyed {
   /** An fdatasync of the WAL took long. etcd logs those over 1 s (wal.go: warnSyncDuration). */
   SLOW_FDATASYNC(Weight.ANCHOR, "had {n} slow fdatasync{s}{up to}"),
   /** A commit of the database took long. */
-  SLOW_COMMIT(Weight.HINT, "had {n} slow commit{s} of the database{up to}"),
+  SLOW_COMMIT(Weight.HINT, "had {n} slow database commit{s}{up to}"),
   /** As leader, it sent a heartbeat later than 2H after the one before (raft.go). */
   LATE_HEARTBEAT(Weight.ANCHOR, "sent {n} heartbeat{s} late{by}"),
   /** A request took longer than 100 ms. */
-  SLOW_REQUEST(Weight.FREQUENT, "answered {n} request{s} too slowly{took}"),
+  SLOW_REQUEST(Weight.FREQUENT, "had {n} slow request{s}{took}"),
   /** It took long to apply a change to its database. */
   SLOW_APPLY(Weight.FREQUENT, "applied {n} change{s} too slowly{took}"),
   /** It waited for the leader's confirmation of a read, in vain or for long. */
-  SLOW_READ_INDEX(Weight.ANCHOR, "waited for the leader's confirmation of reads{times}"),
+  SLOW_READ_INDEX(Weight.ANCHOR, "waited for the leader to confirm reads{times}"),
   /** It started an election. */
   CAMPAIGN(Weight.LEADERSHIP, "started {n} election{s}"),
   /** It was elected. */
@@ -31,20 +31,19 @@ public enum EventType implements Keyed {
   /** It follows this leader from now on. */
   LEADER_FOUND(Weight.HINT, "follows{peer}"),
   /** As leader, it stepped down because too few members answered. */
-  QUORUM_INACTIVE(Weight.LEADERSHIP, "stepped down, as it heard of too few members{times}"),
+  QUORUM_INACTIVE(Weight.LEADERSHIP, "stepped down because too few members responded{times}"),
   /** As leader, it stepped down because this peer answered with a higher term. */
-  HIGHER_TERM(Weight.LEADERSHIP, "stepped down, as{peer} answered with a higher term"),
+  HIGHER_TERM(Weight.LEADERSHIP, "stepped down because{peer} had a higher term"),
   /** It ignored that a peer stands for election, as the leader was active just before. */
-  VOTE_IGNORED(
-      Weight.ANCHOR, "did not let{peer} stand for election, as it heard the leader{times}"),
+  VOTE_IGNORED(Weight.ANCHOR, "refused{peer} a vote because the leader was active{times}"),
   /** It is the cluster's only voter, and so elects itself whenever it starts. */
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
   /** It could not publish its addresses after its start: it found no quorum. */
-  NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after its start{times}"),
+  NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after starting{times}"),
   /** It saw another leader than before. */
-  LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} change{s} of the leader"),
-  /** It knew no leader when it was scraped. */
-  NO_LEADER(Weight.LEADERSHIP, "knew no leader when it was scraped{times}"),
+  LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} leader change{s}"),
+  /** It had no leader when it was scraped. */
+  NO_LEADER(Weight.LEADERSHIP, "had no leader when it was scraped{times}"),
   /** It dropped a request or failed a health check, as it knew no leader. */
   REQUEST_WITHOUT_LEADER(Weight.ANCHOR, "had no leader for {n} request{s}"),
   /** A connection to or from a peer ended. */
@@ -58,19 +57,19 @@ public enum EventType implements Keyed {
   /** It considers a peer active again. */
   PEER_ACTIVE(Weight.HINT, "found{peer} active again"),
   /** It could not reach a peer. */
-  UNREACHABLE(Weight.FREQUENT, "did not reach{peer}{times}"),
+  UNREACHABLE(Weight.FREQUENT, "could not reach{peer}{times}"),
   /** A peer's host refused the connection: no process listens there. */
   REFUSED(Weight.ANCHOR, "was refused by the host of{peer}{times}"),
   /** No TLS came about between it and a peer, or an address. */
-  CERTIFICATE_REFUSED(Weight.ANCHOR, "did not agree on TLS with{peer}{times}"),
+  CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
   /** Clients refuse the certificate that it shows, or use no TLS. */
-  DISTRUSTED(Weight.HINT, "did not agree on TLS with the client{peer}{times}"),
+  DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{peer}{times}"),
   /** A peer belongs to another cluster. */
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
   /** It was removed from the cluster; with a peer: that one was, and still sends messages. */
   REMOVED(Weight.ANCHOR, "refused{peer}, which was removed from the cluster{times}"),
   /** It went on refusing a peer: the two have different lists of the members. */
-  UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has another list of the members{times}"),
+  UNKNOWN_PEER(Weight.ANCHOR, "refused{peer}, which has a different member list{times}"),
   /** A member was added to the cluster. */
   MEMBER_ADDED(Weight.HINT, "learned that{peer} was added to the cluster"),
   /** It dropped messages to a peer, since they piled up. */
@@ -82,11 +81,11 @@ public enum EventType implements Keyed {
   /** It could not send its database to a peer. */
   SNAPSHOT_FAILED(Weight.ANCHOR, "could not send its database to{peer}{times}"),
   /** It took over the database of the leader. */
-  SNAPSHOT_RECEIVED(Weight.HINT, "took over a database"),
+  SNAPSHOT_RECEIVED(Weight.HINT, "received a database snapshot"),
   /** A client took a snapshot of its database ({@code etcdctl snapshot save}). */
-  SNAPSHOT_SAVED(Weight.HINT, "sent its database to a client that saves a snapshot"),
+  SNAPSHOT_SAVED(Weight.HINT, "sent a snapshot to a client"),
   /** The alarm NOSPACE was raised: the database reached its quota. */
-  QUOTA_REACHED(Weight.ANCHOR, "reached the quota of its database (NOSPACE)"),
+  QUOTA_REACHED(Weight.ANCHOR, "reached its database quota (NOSPACE)"),
   /** Its volume is full. */
   VOLUME_FULL(Weight.ANCHOR, "has a full volume (no space left on device)"),
   /**
@@ -94,24 +93,24 @@ public enum EventType implements Keyed {
    * way is full, often for hours.
    */
   NO_SEGMENT(Weight.ANCHOR, "had no room for the next WAL segment (64 MB){times}"),
-  /** It rewrote its database. */
-  DEFRAGMENTATION(Weight.HINT, "rewrote its database{took}"),
+  /** It defragmented its database. */
+  DEFRAGMENTATION(Weight.HINT, "defragmented its database{took}"),
   /** It compacted its database. */
   COMPACTION(Weight.HINT, "compacted its database{took}"),
   /** Its process began. */
   STARTED(Weight.ANCHOR, "started{times}"),
   /** Its process was asked to end. */
-  STOPPED(Weight.ANCHOR, "was asked to end by a signal"),
-  /** Its process ended by an error of its own. */
-  DIED(Weight.ANCHOR, "ended by an error{times}"),
+  STOPPED(Weight.ANCHOR, "was stopped by a signal"),
+  /** Its process exited with an error of its own. */
+  DIED(Weight.ANCHOR, "exited with an error{times}"),
   /** It had no file descriptor left for a file or a connection. */
-  DESCRIPTORS_EXHAUSTED(Weight.ANCHOR, "could open no more files and connections{times}"),
+  DESCRIPTORS_EXHAUSTED(Weight.ANCHOR, "ran out of file descriptors{times}"),
   /** It could not find the address of a name in its settings. */
   NAME_UNRESOLVED(Weight.ANCHOR, "could not resolve a name{times}"),
   /** It waited for more than 10 s for its database file. */
-  DATABASE_LOCKED(Weight.ANCHOR, "did not get its database file open within 10s{times}"),
+  DATABASE_LOCKED(Weight.ANCHOR, "could not open its database file within 10s{times}"),
   /** It refused to add, promote or remove a member. */
-  CHANGE_REFUSED(Weight.HINT, "refused a change of the members{times}"),
+  CHANGE_REFUSED(Weight.HINT, "refused a membership change{times}"),
   /** The kernel killed a container on its host; the lines do not name the process. */
   CONTAINER_KILLED(Weight.ANCHOR, "had a container killed at its memory limit{times}"),
   /** The kernel killed its process, as there was no memory left. */
@@ -119,11 +118,11 @@ public enum EventType implements Keyed {
   /** Its data differ from those of its peers, or cannot be read. */
   DATA_DAMAGED(Weight.ANCHOR, "has damaged data{times}"),
   /** A scrape got nothing from it. */
-  UNANSWERED(Weight.ANCHOR, "did not answer a scrape{times}"),
+  UNANSWERED(Weight.ANCHOR, "did not respond to a scrape{times}"),
   /** It read a message of a peer long after that was sent: it stood still, or the path did. */
-  LATE_MESSAGE(Weight.HINT, "read a request of{peer} late{took} after it was sent"),
+  LATE_MESSAGE(Weight.HINT, "read a request from{peer} late{took} after it was sent"),
   /** Its clock and a peer's differ by more than a second. */
-  CLOCK_DIFFERENCE(Weight.ANCHOR, "had another time than{peer}{took}"),
+  CLOCK_DIFFERENCE(Weight.ANCHOR, "had clock skew with{peer}{took}"),
   /** A watch of etcd-probe warned of it at that time. */
   WARNED_OF(Weight.ANCHOR, "etcd-probe warned:{peer}{times}");
 

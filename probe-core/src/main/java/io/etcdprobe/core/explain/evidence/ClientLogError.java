@@ -69,48 +69,45 @@ public record ClientLogError(long line, @Nullable String address, String error) 
       List.of(
           rule(
               "^" + NO_MEMBER,
-              "k3s and RKE2 then do not go on. Give the server the name and address that it had, or"
-                  + " take it out with etcdctl member remove, empty its data directory, and let it"
-                  + " join again"),
+              "k3s and RKE2 do not start in this state. Restore the server's previous name and"
+                  + " address, or remove it with etcdctl member remove, empty its data directory,"
+                  + " and let it join again"),
           rule(
               "^etcdserver: member not found",
-              "The member that the client names was removed. If it is to come back, empty its data"
+              "The member that the client names was removed. To bring it back, empty its data"
                   + " directory, and add it with etcdctl member add"),
           rule(
               "^etcdserver: too many requests",
-              "The members have agreed on over 5000 changes that are not applied yet. Look in"
-                  + " etcd's own log of that time for slow requests, slow fdatasyncs and a"
-                  + " defragmentation"),
+              "Over 5000 committed changes are not applied yet. Check etcd's log from that time for"
+                  + " slow requests, slow fdatasyncs and a defragmentation"),
           rule(
               "^(lookup |Name or service)",
               "The name was not resolved. Look it up on the client's host (getent hosts NAME)"),
           rule(
               "handshake",
-              "The port answers, but TLS does not come about. Compare the certificates of both"
-                  + " sides, and read etcd's own log of that time"),
-          rule(
-              "[cC]onnection refused",
-              "No process listens there. Read etcd's own log on that host"),
+              "The port is open, but the TLS handshake fails. Compare the certificates of both"
+                  + " sides, and read etcd's log from that time"),
+          rule("[cC]onnection refused", "No process listens there. Read etcd's log on that host"),
           rule(
               "[nN]o route to host",
               "The host is off, or a firewall rejects the port. Try the port from the client's host"
-                  + " (nc -vz), and look whether etcd runs there"),
+                  + " (nc -vz), and check that etcd is running"),
           rule(
               "deadline exceeded|Read timed out",
-              "No answer came in time: etcd has no leader there, is slow, or does not run. Read"
-                  + " etcd's own log of that time"),
+              "The request timed out because etcd has no leader, is slow, or is not running. Read"
+                  + " etcd's log from that time"),
           rule(
               "i/o timeout|^timed out",
-              "Nothing answers there: the host is off, or a firewall drops the packets. Try the"
-                  + " port from the client's host (nc -vz)"),
+              "The connection timed out because the host is off, or a firewall drops the packets."
+                  + " Try the port from the client's host (nc -vz)"),
           rule(
               "not enough started members|unhealthy cluster",
-              "A member that was added and does not run counts for the quorum. etcdctl member list"
-                  + " shows it: start it, or remove it"),
+              "A member that was added counts toward the quorum even if it is not running. Find it"
+                  + " with etcdctl member list, then start or remove it"),
           rule(
               "learner",
               "etcdctl member list shows the learner. Its own log shows what it waits for"),
-          rule("", "Read etcd's own log of that time"));
+          rule("", "Read etcd's log from that time"));
 
   /** Hides the names of Secrets in the error. */
   public ClientLogError {
@@ -161,7 +158,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
     return first.length() > LONGEST ? first.substring(0, LONGEST) + "..." : first;
   }
 
-  /** For people: {@code a client did not reach 10.0.0.1:2379: no route to host}. */
+  /** For people: {@code a client could not reach 10.0.0.1:2379: no route to host}. */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     if (error.equals(NO_MEMBER)) {
@@ -169,8 +166,8 @@ public record ClientLogError(long line, @Nullable String address, String error) 
     }
     String where = address == null ? "etcd" : address;
     return error.startsWith("etcdserver: ")
-        ? "a client was answered by " + where + ": " + error
-        : "a client did not reach " + where + ": " + error;
+        ? "a client got an error from " + where + ": " + error
+        : "a client could not reach " + where + ": " + error;
   }
 
   /** What to do next, as sentences. */

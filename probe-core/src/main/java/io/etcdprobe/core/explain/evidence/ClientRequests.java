@@ -18,13 +18,13 @@ public record ClientRequests(String address, String member, long count, long byt
     return new ClientRequests(address, member, count + other.count, bytes + other.bytes);
   }
 
-  /** In words: {@code 10.0.0.7 had 62 slow requests at m2 (1.9 GB with the answers)}. */
+  /** In words: {@code 10.0.0.7 had 62 slow requests at m2 (1.9 GB including responses)}. */
   public String text() {
     return address
         + " had "
         + count
         + (count == 1 ? " slow request at " : " slow requests at ")
         + member
-        + (bytes == 0 ? "" : " (" + FigureText.bytes((double) bytes) + " with the answers)");
+        + (bytes == 0 ? "" : " (" + FigureText.bytes((double) bytes) + " including responses)");
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
 
   private static final String PLACES =
-      ": journalctl -u etcd, files below /var/log/pods, or journalctl -u k3s or -u rke2-server";
+      ": journalctl -u etcd, files in /var/log/pods, or journalctl -u k3s or -u rke2-server";
 
   /** Where no line names it. */
   private static final String THE_LEADER = "the leader";
@@ -85,7 +85,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .forEach(member -> missing.add(logOf(member)));
       if (missing.isEmpty()
           && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
-        missing.add("the first lines after its start: they name the members that it waits for");
+        missing.add("the first log lines after etcd started (to see which members it waits for)");
       }
       if (course.stream().anyMatch(event -> event.is(EventType.CONTAINER_KILLED))) {
         missing.add("the name of the killed container: docker ps -a --no-trunc, or crictl ps -a");
@@ -101,12 +101,9 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     if (!sure) {
       add(
           missing,
-          "metrics of %: they distinguish slow disks from missing processors",
+          "metrics of % (to tell a slow disk from CPU starvation)",
           member -> !member.measured(from, to));
-      add(
-          missing,
-          "logs of %: they show when each thing happened",
-          member -> !member.logs(from, to));
+      add(missing, "logs of % (to see the order of events)", member -> !member.logs(from, to));
     }
     return missing;
   }
@@ -157,7 +154,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
             .map(UnreadMember::place)
             .findFirst()
             .orElse(member);
-    return "the log of " + place + " of that minute" + PLACES;
+    return "the log of " + place + " from that minute" + PLACES;
   }
 
   /** Adds a sentence with the names of the members that lack something, if any do. */

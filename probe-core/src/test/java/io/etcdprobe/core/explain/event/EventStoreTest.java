@@ -95,7 +95,7 @@ class EventStoreTest {
         .satisfies(all ->
             assertThat(all.text())
                 .isEqualTo(
-                    "answered 200000 requests too slowly, up to 1s: 200000 reads of"
+                    "had 200000 slow requests, up to 1s: 200000 reads of"
                         + " pods/shop/* (7 kB on average)"));
   }
 

@@ -1,0 +1,96 @@
+package io.etcdprobe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that the string literals and templates of the shipped modules use the usual terms. */
+class WordingTest {
+  /** Patterns to avoid, each with what to write instead. */
+  private static final Map<Pattern, String> AVOIDED =
+      Map.of(
+          word("processors?"), "CPU",
+          word("folders?"), "directory",
+          word("control groups?"), "cgroup",
+          word("mend(s|ed|ing)?"), "fix",
+          word("sent again"), "retransmitted",
+          word("lately"), "recently",
+          Pattern.compile("\\(E ?- ?1\\) ?H"), "long enough to trigger an election",
+          Pattern.compile("(\\d|%[\\d.,]*[dfs]|\\}|^\") (ms\\b|%%|%(?![\\w.,(<-]))"),
+              "no space before the unit");
+
+  /** Matches comments and character literals too, so that quotes in them start no string. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "//[^\\n]*+|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])++'|\"\"\".*?\"\"\""
+              + "|\"(?:\\\\.|[^\"\\\\]++)*+\"",
+          Pattern.DOTALL);
+
+  private static final Pattern CONCATENATION = Pattern.compile("(?<![\\\\\"])\"\\s++\\+ \"(?!\")");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"probe-core", "fsync-bench", "etcd-watch", "exporters", "probe-cli"})
+  void usesTheUsualTerms(String module) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(Path.of("..", module, "src", "main"))) {
+      files = all.filter(file -> file.toString().matches(".*\\.(java|jte)")).toList();
+    }
+    List<String> problems = new ArrayList<>();
+    for (Path file : files) {
+      String source = Files.readString(file);
+      problems(file.toString().endsWith(".jte") ? source.lines() : literals(source))
+          .forEach(problem -> problems.add(file + ": " + problem));
+    }
+
+    assertThat(files).isNotEmpty();
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  void findsTermsInLiteralsButNotInCommentsOrCode() {
+    String source =
+        """
+        // a "folder"
+        char folder = '"';
+        print("its control " + "group", "took %d ms", share + " %", "%s %s took 5ms");
+        """;
+
+    assertThat(problems(literals(source)))
+        .containsExactly(
+            "\"its control group\" (write: cgroup)",
+            "\"took %d ms\" (write: no space before the unit)",
+            "\" %\" (write: no space before the unit)");
+  }
+
+  private static Pattern word(String regex) {
+    return Pattern.compile("\\b" + regex + "\\b", Pattern.CASE_INSENSITIVE);
+  }
+
+  private static Stream<String> literals(String source) {
+    return TOKEN
+        .matcher(CONCATENATION.matcher(source).replaceAll(""))
+        .results()
+        .map(MatchResult::group)
+        .filter(token -> token.startsWith("\""));
+  }
+
+  private static List<String> problems(Stream<String> texts) {
+    return texts
+        .flatMap(text ->
+            AVOIDED.entrySet().stream()
+                .filter(avoided -> avoided.getKey().matcher(text).find())
+                .map(avoided -> text + " (write: " + avoided.getValue() + ")"))
+        .toList();
+  }
+}
