@@ -153,8 +153,8 @@ class ExporterToolkitIT {
         refused(tls("max_version: TLS11"), "max_version: TLS11 is too old. Use TLS12 or TLS13"),
         refused(tls("min_version: TLS13", "max_version: TLS12"), "is newer than max_version"),
         wrong(tls("min_version: ''"), "min_version: cannot be ''. Use TLS12 or TLS13"),
-        wrong(tls("min_version: TLS1.2"), "is not 'TLS1.2'"),
-        wrong(tls("min_version: tls12"), "is not 'tls12'"));
+        wrong(tls("min_version: TLS1.2"), "cannot be 'TLS1.2'"),
+        wrong(tls("min_version: tls12"), "cannot be 'tls12'"));
   }
 
   private static Stream<Case> suites() {
@@ -188,7 +188,7 @@ class ExporterToolkitIT {
         wrong(users("a:"), "is not a bcrypt hash"),
         wrong(users("a: secret"), "is not a bcrypt hash"),
         wrong(users("a: [" + HASH + "]"), "is not a bcrypt hash"),
-        wrong(users("a: " + HASH, "a: " + HASH), "is in line 2 already"),
+        wrong(users("a: " + HASH, "a: " + HASH), "already set in line 2"),
         wrong("basic_auth_users: []\n", "must be a mapping"));
   }
 
@@ -216,8 +216,8 @@ class ExporterToolkitIT {
         wrong(http("http2: 'true'"), "must be true or false"),
         wrong(http("http2: 1"), "must be true or false"),
         wrong(http("headers: {X-Frame-Options: DENY}"), "must be deny or sameorigin, in lowercase"),
-        wrong(http("headers: {X-Frame-Options: ''}"), "is deny or sameorigin"),
-        wrong(http("headers: {X-Content-Type-Options: sniff}"), "is nosniff"),
+        wrong(http("headers: {X-Frame-Options: ''}"), "must be deny or sameorigin"),
+        wrong(http("headers: {X-Content-Type-Options: sniff}"), "must be nosniff"),
         wrong(http("headers: {x-frame-options: deny}"), "Did you mean 'X-Frame-Options'?"),
         wrong(http("headers: {Server: mine}"), "headers.Server: unknown key"),
         wrong(http("headers: {X-XSS-Protection: [1]}"), "must be a single value"),

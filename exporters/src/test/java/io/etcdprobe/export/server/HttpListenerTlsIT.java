@@ -310,7 +310,7 @@ class HttpListenerTlsIT {
 
       await("a notice").until(() -> !listener.notices().isEmpty());
 
-      assertThat(listener.notices()).singleElement().asString().contains("restart etcd-probe");
+      assertThat(listener.notices()).singleElement().asString().contains("Restart etcd-probe");
       assertThat(serial(listener)).isEqualTo(serial(server));
     }
   }
