@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CarrierWatchdog;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -23,7 +22,6 @@ import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.fsync.ProbeException;
-import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.Watch;

@@ -1,7 +1,5 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.cli.common.Screen;
-import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;

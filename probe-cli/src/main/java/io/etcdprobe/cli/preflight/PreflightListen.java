@@ -1,14 +1,13 @@
 package io.etcdprobe.cli.preflight;
 
 import io.etcdprobe.cli.common.CommandHelp;
-import io.etcdprobe.cli.settings.LocalEtcd;
-import org.jspecify.annotations.Nullable;
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.settings.LocalEtcd;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.disk.TargetFacts;
@@ -28,6 +27,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -79,8 +79,7 @@ final class PreflightListen extends ProbeCommand {
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
-      description =
-          "etcd's future data directory, to check its file system (default: detected)")
+      description = "etcd's future data directory, to check its file system (default: detected)")
   private @Nullable Path dataDirectory;
 
   private final PrintStream err = System.err;

@@ -66,9 +66,9 @@ public final class LocalMembers {
   /**
    * Returns the process that provably serves an endpoint, or null. The endpoint must be an address
    * of this machine, and exactly one member in our network namespace must listen at that address
-   * and port. The port alone is no proof, because a tunnel may use it at another address. A
-   * member in a container also serves the addresses of that container. Resolves
-   * a host name, so it may block.
+   * and port. The port alone is no proof, because a tunnel may use it at another address. A member
+   * in a container also serves the addresses of that container. Resolves a host name, so it may
+   * block.
    */
   static @Nullable EtcdProcess serving(URI endpoint) {
     List<ClientUrl> addresses = addresses(ClientUrl.of(endpoint));

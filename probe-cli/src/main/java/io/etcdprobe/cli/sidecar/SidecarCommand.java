@@ -76,7 +76,8 @@ public final class SidecarCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     Map<Setting<?>, String> given = settings.given();
-    Sidecar.Configuration source = () -> LocalSettings.forSidecar(Settings.of(config, System.getenv(), given));
+    Sidecar.Configuration source =
+        () -> LocalSettings.forSidecar(Settings.of(config, System.getenv(), given));
     if (checkConfig) {
       return check(source);
     }

@@ -27,7 +27,7 @@ class ReportCommandTest {
         "[1, 2]|it does not contain a JSON object",
         "{\"schema\": \"etcd-probe/disk/v1\", \"tool\": {\"na|it is truncated",
         "{\"fio version\": \"fio-3.36\"}|it is not a result of etcd-probe. Pass a file saved",
-        "{\"schema\": \"etcd-probe/watch/v1\"}|a report does not show etcd-probe/watch/v1. Pass a"
+        "{\"schema\": \"etcd-probe/top/v1\"}|a report does not show etcd-probe/top/v1. Pass a"
             + " file",
         "{\"schema\": \"etcd-probe/disk/v2\"}|a newer etcd-probe wrote it (etcd-probe/disk/v2, but",
         "{\"schema\": \"etcd-probe/disk/v1\"}|tool is missing"

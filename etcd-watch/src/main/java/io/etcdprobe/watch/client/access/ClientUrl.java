@@ -45,8 +45,7 @@ public record ClientUrl(boolean secure, String host, int port) {
     try {
       ClientUrl read = parse(url);
       return read.unspecified()
-          ? read.host
-              + " is a wildcard address, so it cannot be reached from here"
+          ? read.host + " is a wildcard address, so it cannot be reached from here"
           : null;
     } catch (IllegalArgumentException refused) {
       return refused.getMessage();

@@ -164,8 +164,7 @@ public final class Identity {
     try {
       chain[0].checkValidity();
     } catch (CertificateExpiredException expired) {
-      throw pem.fault(
-          "expired at " + chain[0].getNotAfter().toInstant() + ". Renew it", expired);
+      throw pem.fault("expired at " + chain[0].getNotAfter().toInstant() + ". Renew it", expired);
     } catch (CertificateNotYetValidException early) {
       throw pem.fault(
           "is not valid before "

@@ -28,7 +28,8 @@ public final class TlsFault {
       return "the member's certificate has expired. Renew it, or fix this host's clock";
     }
     if (any(causes, CertificateNotYetValidException.class)) {
-      return "the member's certificate is not valid yet. Check the clocks of this host and of the issuer";
+      return "the member's certificate is not valid yet. Check the clocks of this host and of the"
+          + " issuer";
     }
     if (mentions(causes, "subject alternative") || mentions(causes, "no name matching")) {
       return "the member's certificate is not valid for "
@@ -52,10 +53,12 @@ public final class TlsFault {
         return "the member and etcd-probe have no TLS version in common";
       }
       if (mentions(causes, "certificate") || mentions(causes, "unknown_ca")) {
-        return "the member requires a client certificate from its trusted CA. Pass one with --cert and --key";
+        return "the member requires a client certificate from its trusted CA. Pass one with --cert"
+            + " and --key";
       }
       if (mentions(causes, "handshake_failure")) {
-        return "the member rejected the TLS handshake. It requires a client certificate (--cert and --key), or ciphers that etcd-probe lacks";
+        return "the member rejected the TLS handshake. It requires a client certificate (--cert and"
+            + " --key), or ciphers that etcd-probe lacks";
       }
     }
     if (mentions(causes, "broken pipe")

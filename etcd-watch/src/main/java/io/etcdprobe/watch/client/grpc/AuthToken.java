@@ -73,7 +73,9 @@ final class AuthToken {
    */
   String renew(Channel channel, String used, Deadline deadline) {
     if (!locked(deadline)) {
-      throw Status.DEADLINE_EXCEEDED.withDescription("timed out waiting for an auth token").asRuntimeException();
+      throw Status.DEADLINE_EXCEEDED
+          .withDescription("timed out waiting for an auth token")
+          .asRuntimeException();
     }
     try {
       if (token.equals(used)) {

@@ -92,8 +92,7 @@ final class GrpcFault {
     }
     if (EtcdError.full(status)) {
       return new ReadError(
-          Kind.NO_SPACE,
-          "the database has reached its quota, so etcd rejects writes (NOSPACE)");
+          Kind.NO_SPACE, "the database has reached its quota, so etcd rejects writes (NOSPACE)");
     }
     if (EtcdError.corrupt(status)) {
       return new ReadError(Kind.CORRUPT, "the CORRUPT alarm is raised, so etcd rejects writes");
@@ -109,7 +108,10 @@ final class GrpcFault {
       case PERMISSION_DENIED ->
           new ReadError(
               Kind.FORBIDDEN,
-              "permission denied" + (user == null ? "" : " for the user " + user) + ". Grant it to the user's role (some releases require root for status, alarms and members)");
+              "permission denied"
+                  + (user == null ? "" : " for the user " + user)
+                  + ". Grant it to the user's role (some releases require root for status, alarms"
+                  + " and members)");
       case UNAVAILABLE, DEADLINE_EXCEEDED -> unavailable(status);
       default -> new ReadError(Kind.OTHER, "the member reports: " + reason(status));
     };
@@ -130,8 +132,7 @@ final class GrpcFault {
     }
     if (has(causes, UnknownHostException.class) || has(causes, UnresolvedAddressException.class)) {
       return new ReadError(
-          Kind.UNRESOLVABLE,
-          "cannot resolve " + endpoint.host() + ". Check the spelling and DNS");
+          Kind.UNRESOLVABLE, "cannot resolve " + endpoint.host() + ". Check the spelling and DNS");
     }
     if (mentions(causes, "Network is unreachable")) {
       return new ReadError(
@@ -141,16 +142,17 @@ final class GrpcFault {
       return new ReadError(Kind.REFUSED, late(false).text());
     }
     if (has(causes, NotSslRecordException.class)) {
-      return new ReadError(
-          Kind.TLS, "this port does not use TLS. Use http:// instead of https://");
+      return new ReadError(Kind.TLS, "this port does not use TLS. Use http:// instead of https://");
     }
     if (has(causes, SSLException.class)) {
       return new ReadError(Kind.TLS, TlsFault.explain(name, causes));
     }
     if (has(causes, Http2Exception.class)) {
       return mentions(causes, TLS_ALERT)
-          ? new ReadError(Kind.TLS, "this port requires TLS. Use https://, with --cacert, --cert and --key")
-          : new ReadError(Kind.NOT_ETCD, "this port does not serve gRPC. Use etcd's client port, usually 2379");
+          ? new ReadError(
+              Kind.TLS, "this port requires TLS. Use https://, with --cacert, --cert and --key")
+          : new ReadError(
+              Kind.NOT_ETCD, "this port does not serve gRPC. Use etcd's client port, usually 2379");
     }
     if (has(causes, ConnectException.class) || has(causes, NoRouteToHostException.class)) {
       return refused(status, causes);
@@ -166,7 +168,9 @@ final class GrpcFault {
         connected ? Kind.TIMEOUT : Kind.NO_CONNECTION,
         connected
             ? "timed out after " + timeout
-            : "connection timed out after " + timeout + ". Check the address, the firewall, and that etcd is not stuck");
+            : "connection timed out after "
+                + timeout
+                + ". Check the address, the firewall, and that etcd is not stuck");
   }
 
   private static ReadError refused(Status status, List<Throwable> causes) {
@@ -185,8 +189,7 @@ final class GrpcFault {
           new ReadError(
               Kind.FORBIDDEN, "the server denied access (" + reason(status, causes) + ")");
       case UNIMPLEMENTED ->
-          new ReadError(
-              Kind.NOT_ETCD, "this server is not etcd (" + reason(status, causes) + ")");
+          new ReadError(Kind.NOT_ETCD, "this server is not etcd (" + reason(status, causes) + ")");
       case RESOURCE_EXHAUSTED ->
           new ReadError(Kind.TOO_LARGE, "the response is too large: " + reason(status, causes));
       case UNAVAILABLE -> brokenOff(status, causes, line);
@@ -203,8 +206,10 @@ final class GrpcFault {
     return new ReadError(
         Kind.OTHER,
         endpoint.secure()
-            ? "connection closed during the TLS handshake. Check the client certificate (--cert, --key). If this port has no TLS, use http://"
-            : "connection closed without a response. If this port requires TLS, use https:// with --cacert, --cert and --key");
+            ? "connection closed during the TLS handshake. Check the client certificate (--cert,"
+                + " --key). If this port has no TLS, use http://"
+            : "connection closed without a response. If this port requires TLS, use https:// with"
+                + " --cacert, --cert and --key");
   }
 
   private static boolean has(List<Throwable> causes, Class<? extends Throwable> type) {

@@ -49,8 +49,7 @@ public final class SidecarHttp {
 
   private static String explained(URI address, SourceException fault) {
     return fault.kind() == Kind.REFUSED
-        ? address
-            + ": no sidecar listens there. Check that it is running, and its --listen address"
+        ? address + ": no sidecar listens there. Check that it is running, and its --listen address"
         : String.valueOf(fault.getMessage())
             .replace(PAGE, "")
             .replace(INSPECT, "")
@@ -81,14 +80,16 @@ public final class SidecarHttp {
       case 400 -> throw StatusFault.of(answer);
       default ->
           throw new SourceException(
-              Kind.GARBAGE, "this server is not an etcd-probe sidecar (status " + answer.status() + ")");
+              Kind.GARBAGE,
+              "this server is not an etcd-probe sidecar (status " + answer.status() + ")");
     }
     SidecarVerdict verdict = VerdictParser.parse(answer.body());
     // Both times are of the sidecar's clock.
     long age = answer.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
     if (age > oldestSeconds) {
       throw new SourceException(
-          Kind.UNAVAILABLE, "the sidecar's last report is " + age + "s old, so it is stuck. Check its log");
+          Kind.UNAVAILABLE,
+          "the sidecar's last report is " + age + "s old, so it is stuck. Check its log");
     }
     return verdict;
   }

@@ -20,13 +20,8 @@ final class StatusFault {
     return switch (answer.status()) {
       case 400 -> badRequest(answer.body());
       case 401 ->
-          fault(
-              Kind.UNAUTHENTICATED,
-              "a proxy requires a login (401). Connect to etcd directly");
-      case 403 ->
-          fault(
-              Kind.FORBIDDEN,
-              "access denied (403). Allow etcd-probe to read this URL");
+          fault(Kind.UNAUTHENTICATED, "a proxy requires a login (401). Connect to etcd directly");
+      case 403 -> fault(Kind.FORBIDDEN, "access denied (403). Allow etcd-probe to read this URL");
       case 404 ->
           fault(
               Kind.NOT_ETCD,

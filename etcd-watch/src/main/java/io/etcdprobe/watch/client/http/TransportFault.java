@@ -67,7 +67,8 @@ final class TransportFault {
     if (has(Connection.Http2AloneException.class)) {
       return fault(
           Kind.NOT_ETCD,
-          "this port serves only gRPC. Pass the member's --listen-client-http-urls with --metrics-endpoints",
+          "this port serves only gRPC. Pass the member's --listen-client-http-urls with"
+              + " --metrics-endpoints",
           failure);
     }
     if (has(ProtocolException.class)
@@ -120,18 +121,13 @@ final class TransportFault {
 
   /** No answer begins in time. */
   static SourceException unanswered(Duration timeout, Throwable failure) {
-    return fault(
-        Kind.TIMEOUT,
-        "timed out after " + text(timeout),
-        failure);
+    return fault(Kind.TIMEOUT, "timed out after " + text(timeout), failure);
   }
 
   /** The answer began in time but did not end in time. */
   static SourceException late(Duration timeout, Throwable failure) {
     return fault(
-        Kind.TIMEOUT,
-        "timed out after " + text(timeout) + " while reading the response",
-        failure);
+        Kind.TIMEOUT, "timed out after " + text(timeout) + " while reading the response", failure);
   }
 
   private boolean has(Class<? extends Throwable> type) {

@@ -47,7 +47,8 @@ public final class VerdictParser {
       throw JsonErrors.unknownConstant(mismatch) != null
           ? new SourceException(
               Kind.GARBAGE,
-              "the sidecar's response has values that this version does not know. Use the same version of etcd-probe for both",
+              "the sidecar's response has values that this version does not know. Use the same"
+                  + " version of etcd-probe for both",
               mismatch)
           : garbage(mismatch);
     } catch (BoundedInput.ExceededException
@@ -58,6 +59,7 @@ public final class VerdictParser {
   }
 
   private static SourceException garbage(Exception cause) {
-    return new SourceException(Kind.GARBAGE, "the response is not from an etcd-probe sidecar", cause);
+    return new SourceException(
+        Kind.GARBAGE, "the response is not from an etcd-probe sidecar", cause);
   }
 }

@@ -28,7 +28,8 @@ final class Sidecars implements AutoCloseable {
 
   /** The reason if a sidecar has users. A cluster's user and password are for etcd only. */
   private static final String PASSWORD =
-      "it requires a password, but a fleet sends none. Require a client certificate instead (client_auth_type)";
+      "it requires a password, but a fleet sends none. Require a client certificate instead"
+          + " (client_auth_type)";
 
   /** Asks a sidecar. */
   @FunctionalInterface

@@ -45,9 +45,7 @@ public final class LoadReader {
     }
     if (first.answer().histogram(EtcdMetric.WAL_FSYNC) == null) {
       return failed(
-          start,
-          ReadError.Kind.NOT_ETCD,
-          endpoint + ": the metrics are not from an etcd member");
+          start, ReadError.Kind.NOT_ETCD, endpoint + ": the metrics are not from an etcd member");
     }
     clock.sleep(nanos);
     ReadResult<MetricsReading> second = member.metrics();
@@ -56,7 +54,9 @@ public final class LoadReader {
     }
     if (!second.answer().sameProcess(first.answer())) {
       return failed(
-          start, ReadError.Kind.UNAVAILABLE, endpoint + ": the member restarted during the measurement");
+          start,
+          ReadError.Kind.UNAVAILABLE,
+          endpoint + ": the member restarted during the measurement");
     }
     long watched = second.endNanos() - first.endNanos();
     if (!(second.answer().growth(EtcdMetric.PROPOSALS_APPLIED, first.answer()) > 0)) {

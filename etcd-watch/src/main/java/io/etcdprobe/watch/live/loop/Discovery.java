@@ -141,7 +141,8 @@ final class Discovery {
             of(
                 member,
                 UnwatchedMember.Kind.MISLEADING_ADDRESS,
-                "another member responds at " + OneLine.of(String.join(", ", member.clientUrls()))));
+                "another member responds at "
+                    + OneLine.of(String.join(", ", member.clientUrls()))));
       }
     }
     return unwatched;
@@ -206,7 +207,8 @@ final class Discovery {
   private @Nullable String unusable(String url) {
     String why = ClientUrl.unusable(url);
     return why == null && encrypted && !ClientUrl.of(url).secure()
-        ? "it is not encrypted, but the given endpoints are. Add it to --endpoints, or advertise an https URL (--advertise-client-urls)"
+        ? "it is not encrypted, but the given endpoints are. Add it to --endpoints, or advertise an"
+            + " https URL (--advertise-client-urls)"
         : why;
   }
 }

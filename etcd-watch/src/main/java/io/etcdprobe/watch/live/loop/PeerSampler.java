@@ -163,7 +163,8 @@ final class PeerSampler {
     }
     if (!reading.here()) {
       return PeersReport.notKnown(
-          "the member's peer port is not in etcd-probe's network namespace. Run etcd-probe in the member's namespace (hostNetwork)");
+          "the member's peer port is not in etcd-probe's network namespace. Run etcd-probe in the"
+              + " member's namespace (hostNetwork)");
     }
     if (reading.connections().isEmpty()) {
       return PeersReport.notKnown(

@@ -80,7 +80,8 @@ final class ProxyDetector {
       }
     }
     return hasSeveralIds(member) && comesBack(answers(member))
-        ? "several members respond here in turn, as behind a load balancer. Use the members' own client URLs"
+        ? "several members respond here in turn, as behind a load balancer. Use the members' own"
+            + " client URLs"
         : null;
   }
 

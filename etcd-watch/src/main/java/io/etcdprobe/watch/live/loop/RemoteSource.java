@@ -138,7 +138,8 @@ final class RemoteSource implements MemberSource {
     return outcome.failed(
         new ReadError(
             ReadError.Kind.NOT_ETCD,
-            "this port serves HTTP but not gRPC. Pass etcd's client port with --endpoints, and this one with --metrics-endpoints"));
+            "this port serves HTTP but not gRPC. Pass etcd's client port with --endpoints, and this"
+                + " one with --metrics-endpoints"));
   }
 
   private MemberHttp pages() {

@@ -184,8 +184,7 @@ class MemberAddressIT {
   void aNameWithAnUnderscoreThatHasNoAddressIsNamed() throws Exception {
     try (MemberGrpc grpc = grpc("etcd_2", null, NOBODY, Asked.PATIENT);
         MemberHttp http = http("etcd_2", null, NOBODY, Asked.PATIENT)) {
-      assertThat(error(grpc.status(), Kind.UNRESOLVABLE).text())
-          .contains("cannot resolve etcd_2");
+      assertThat(error(grpc.status(), Kind.UNRESOLVABLE).text()).contains("cannot resolve etcd_2");
       SourceException fault = catchThrowableOfType(SourceException.class, http::health);
       assertThat(fault.kind()).isEqualTo(Kind.UNRESOLVABLE);
       assertThat(fault).hasMessageContaining("cannot resolve etcd_2");

@@ -211,7 +211,8 @@ class MemberGrpcIT {
             member(URI.create(scheme + "://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
       for (int i = 0; i < 3; i++) {
         ReadResult<?> late = member.status();
-        assertThat(error(late, Kind.NO_CONNECTION).text()).contains("connection timed out after 300ms");
+        assertThat(error(late, Kind.NO_CONNECTION).text())
+            .contains("connection timed out after 300ms");
         assertThat(late.nanos()).isBetween(SHORT.toNanos() / 2, 10 * SHORT.toNanos());
       }
     }

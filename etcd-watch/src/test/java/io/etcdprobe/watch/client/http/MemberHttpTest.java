@@ -211,8 +211,7 @@ class MemberHttpTest {
 
     assertThat(fault.kind()).isEqualTo(Kind.NO_ROUTE);
     assertThat(fault)
-        .hasMessageEndingWith(
-            "network is unreachable. Check this machine's network connection");
+        .hasMessageEndingWith("network is unreachable. Check this machine's network connection");
   }
 
   @Test
@@ -224,7 +223,8 @@ class MemberHttpTest {
         .hasMessage(
             "http://127.0.0.1:"
                 + port
-                + "/metrics: connection refused. Check the address and port, and that etcd is running");
+                + "/metrics: connection refused. Check the address and port, and that etcd is"
+                + " running");
   }
 
   @Test
@@ -285,8 +285,7 @@ class MemberHttpTest {
 
   @Test
   void shouldGiveUpOnAServerThatNeverAnswers() throws Exception {
-    assertThat(timeoutOf(RawServer::linger))
-        .hasMessageContaining("timed out after 300ms");
+    assertThat(timeoutOf(RawServer::linger)).hasMessageContaining("timed out after 300ms");
   }
 
   @Test

@@ -68,7 +68,8 @@ class PrometheusServerIT {
       assertThatThrownBy(() -> server(url, Map.of()).query("up", 1_000_000_000L, dump))
           .hasMessage(
               url
-                  + ": the server's certificate is signed by an unknown CA. Pass the CA with --cacert");
+                  + ": the server's certificate is signed by an unknown CA. Pass the CA with"
+                  + " --cacert");
     } finally {
       server.stop(0);
     }
