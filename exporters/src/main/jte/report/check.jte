@@ -54,7 +54,7 @@
   <section aria-labelledby="${id}-others">
     <h3 id="${id}-others">Other findings</h3>
     @for(var finding : chapter.otherFindings())
-      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi>.</strong> @template.report.advice(finding.advice())</p>
+      <p class="lead"><strong><bdi>${CheckChapter.title(finding)}</bdi> (${finding.severity().key()}):</strong> <bdi>${finding.text()}</bdi>. @template.report.advice(finding.advice())</p>
     @endfor
   </section>
 @endif

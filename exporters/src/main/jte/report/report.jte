@@ -36,8 +36,8 @@
           </h2>
           <p class="sentence"><bdi>${headline.sentence()}</bdi>.</p>
           <p class="muted">
-            Began <time datetime="${headline.start().toString()}">${Formats.utc(headline.start())}</time>;
-            from <bdi>${part.source()}</bdi>
+            Data from <time datetime="${headline.start().toString()}">${Formats.utc(headline.start())}</time>,
+            source <bdi>${part.source()}</bdi>
           </p>
         </div>
       </div>

@@ -103,7 +103,9 @@ public record CheckChapter(CheckReport result) implements Chapter {
                 .toArray(String[]::new));
       }
     }
-    otherFindings().forEach(found -> advice(title(found), found.advice(), text));
+    otherFindings()
+        .forEach(found ->
+            advice(title(found) + " (" + found.severity().key() + ")", found.advice(), text));
     text.paragraph("Made by etcd-probe " + Markdown.text(result.tool().version()) + ".");
   }
 

@@ -108,7 +108,8 @@ public final class Report {
               + Markdown.code(headline.name()));
       text.paragraph("**" + Markdown.text(headline.sentence()) + "**");
       part.chapter.write(text);
-      text.paragraph("Began " + headline.start() + "; from " + Markdown.code(part.source) + ".");
+      text.paragraph(
+          "Data from " + headline.start() + ", source " + Markdown.code(part.source) + ".");
     }
     return text.toString();
   }

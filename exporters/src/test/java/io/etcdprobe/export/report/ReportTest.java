@@ -135,7 +135,7 @@ class ReportTest {
             - m3: member down at 09:10
             - m1: disk stalls at 13:31, 14:31, 15:31, 16:31 and 10 more times
 
-            Began 2026-01-01T03:10:00Z; from `node1.json`.
+            Data from 2026-01-01T03:10:00Z, source `node1.json`.
             """);
   }
 

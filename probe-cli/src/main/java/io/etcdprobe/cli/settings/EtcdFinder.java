@@ -11,7 +11,10 @@ import io.etcdprobe.watch.client.access.FileOpener;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -298,7 +301,7 @@ final class EtcdFinder {
       if (mayHoldMember(data)) {
         List<ClientUrl> urls = settings.clientUrls(List.of(DEFAULT_URL.host()));
         // A process can be hidden from us, as from a container without the host's PIDs.
-        boolean running = urls.stream().anyMatch(url -> isListening(url.port()));
+        boolean running = urls.stream().anyMatch(this::isListening);
         Found found = fromFiles(layout, settings, urls, running, data, true);
         return running || Files.isDirectory(data.resolve("member"))
             ? found
@@ -489,9 +492,16 @@ final class EtcdFinder {
     }
   }
 
-  /** Returns whether a TCP socket listens at a port (state 0A in /proc/net/tcp). */
-  private boolean isListening(int port) {
-    Pattern socket = Pattern.compile(":%04X 0+:0000 0A ".formatted(port));
+  /** Returns whether a TCP socket listens at a URL (state 0A in /proc/net/tcp). */
+  private boolean isListening(ClientUrl url) {
+    String address = "\\w+";
+    if (url.numeric() && InetAddress.ofLiteral(url.host()) instanceof Inet4Address ip) {
+      // Both supported architectures are little-endian. tcp6 lists it after a prefix.
+      address =
+          "(0+|\\w*%08X)"
+              .formatted(Integer.reverseBytes(ByteBuffer.wrap(ip.getAddress()).getInt()));
+    }
+    Pattern socket = Pattern.compile(" %s:%04X 0+:0000 0A ".formatted(address, url.port()));
     return Stream.of("tcp", "tcp6")
         .map(table -> text("/proc/self/net/" + table))
         .anyMatch(table -> table != null && socket.matcher(table).find());

@@ -65,6 +65,7 @@ import picocli.CommandLine.Spec;
 public final class WatchCommand extends ProbeCommand {
 
   private static final Duration JUDGE_EVERY = Duration.ofSeconds(1);
+  private static final Duration FIRST_VERDICT = Duration.ofSeconds(10);
   private static final Duration ROUND = Duration.ofSeconds(15);
   private static final Duration SHORTEST_ROUND = Duration.ofSeconds(5);
   private static final Duration LONGEST_ROUND = Duration.ofMinutes(1);
@@ -220,6 +221,7 @@ public final class WatchCommand extends ProbeCommand {
   private WatchReport follow(LiveCluster live, WatchOutput output)
       throws InterruptedException, IOException, ProbeException {
     long start = System.nanoTime();
+    output.showMeasuring();
     while (!live.watch().ready()
         && System.nanoTime() - start < 2 * cluster.access().timeout().toNanos()) {
       if (stop.await(20, TimeUnit.MILLISECONDS)) {
@@ -228,10 +230,16 @@ public final class WatchCommand extends ProbeCommand {
     }
     for (long due = start; ; ) {
       WatchReport report = live.judge();
-      output.show(report, live.watch().evaluation());
       long now = System.nanoTime();
       due = Math.max(due + JUDGE_EVERY.toNanos(), now);
       long left = length == null ? Long.MAX_VALUE : start + length.toNanos() - now;
+      if (left > 0
+          && now - start < FIRST_VERDICT.toNanos()
+          && !live.watch().settled(FIRST_VERDICT)) {
+        output.showEarly(report, live.watch().evaluation());
+      } else {
+        output.show(report, live.watch().evaluation());
+      }
       if (left <= 0 || stop.await(Math.min(due - now, left), TimeUnit.NANOSECONDS)) {
         return report;
       }

@@ -5,6 +5,7 @@ import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.export.text.Style;
@@ -15,6 +16,7 @@ import io.etcdprobe.export.text.watch.WhyText;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,28 @@ final class WatchOutput implements AutoCloseable {
   /** Adds a report to the screen's history without showing it. */
   void skip(WatchReport report) {
     history = history.with(report);
+  }
+
+  /** Shows that there is no verdict yet. */
+  void showMeasuring() {
+    if (screen != null) {
+      screen.show(WatchText.measuring(Instant.now()));
+    }
+  }
+
+  /**
+   * Takes a report from the first seconds. People do not get its OK, because the rules have not had
+   * the time to confirm a fault that was there from the start.
+   */
+  void showEarly(WatchReport report, @Nullable Evaluation evaluation)
+      throws IOException, ProbeException {
+    if (format != Format.text || before != null || report.status() != WatchStatus.OK) {
+      show(report, evaluation);
+      return;
+    }
+    record.take(report);
+    skip(report);
+    showMeasuring();
   }
 
   /** Shows the latest report. */

@@ -233,7 +233,9 @@ public record ClusterChecklist(
             .collect(Collectors.joining());
     return new Item(
         Topic.QUORUM,
-        leader.isEmpty() || silent > 0 ? UNKNOWN : OK,
+        silent > 0 && watch.status() != OK
+            ? WatchStatus.WARNING
+            : leader.isEmpty() || silent > 0 ? UNKNOWN : OK,
         text + unwatched + silentMembers());
   }
 
@@ -244,7 +246,16 @@ public record ClusterChecklist(
             .map(MemberReport::name)
             .sorted()
             .toList();
-    return silent.isEmpty() ? "" : "; no response from " + String.join(", ", silent);
+    if (silent.isEmpty()) {
+      return "";
+    }
+    boolean last =
+        watch.unwatched().isEmpty()
+            && watch.cluster().learners() == 0
+            && watch.answering() == watch.cluster().quorum();
+    return "; no response from "
+        + String.join(", ", silent)
+        + (last ? ", so one more failure stops all writes" : "");
   }
 
   private Item disk() {
@@ -281,7 +292,7 @@ public record ClusterChecklist(
     return new Item(
         Topic.CPU,
         OK,
-        (about(Topic.CPU, watch.findings()).isEmpty() ? "no pauses" : "minor delays")
+        (about(Topic.CPU, watch.findings()).isEmpty() ? "no pauses" : "no long pauses")
             + (steal == null
                 ? "; steal not visible from here"
                 : ", " + FigureText.percent(steal) + " steal on this node"));

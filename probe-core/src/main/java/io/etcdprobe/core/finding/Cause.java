@@ -13,14 +13,14 @@ public enum Cause implements Keyed {
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
-      "Find what else uses the disk on %: `sudo etcd-probe watch`. If nothing does, check for"
+      "On %, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does, check for"
           + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
           + " etcd-probe disk --no-burst`"),
   /** Single fdatasyncs stand still for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
-      "Find what else uses the disk on %: `sudo etcd-probe watch`. If nothing does, check for"
+      "On %, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does, check for"
           + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
           + " etcd-probe disk --no-burst`"),
   /** The volume is full. */
@@ -37,20 +37,21 @@ public enum Cause implements Keyed {
   CPU_STARVED(
       "CPU starved",
       Felt.THROUGH_ALL,
-      "Check for CPU steal, cgroup limits and memory pressure on %: `sudo etcd-probe watch`. A"
-          + " hanging disk or a blocked log output can look the same."),
+      "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and whether"
+          + " CPU or memory is short: `ps -L -o stat,wchan -C etcd | sort | uniq -c; vmstat 1 5`."
+          + " If not, check its cgroup limits and whether its log output is blocked."),
   /** Messages to and from its peers take long. */
   NETWORK_SLOW(
       "network slow",
       Felt.THROUGH_ALL,
-      "Measure the round trip to each peer on %: `sudo etcd-probe watch`. Look for traffic that"
+      "On %, see the round trip (rtt) to each peer: `ss -ti 'dport = :2380'`. Look for traffic that"
           + " fills the link, such as a backup."),
   /** Some messages to and from its peers take long or get lost. */
   NETWORK_LOSS(
       "packet loss",
       Felt.THROUGH_ALL,
-      "Look for dropped packets and errors on %: `ip -s link`. Then see which link retransmits:"
-          + " `sudo etcd-probe watch`"),
+      "Look for dropped packets and errors on %: `ip -s link`. Then see which link retransmits: `ss"
+          + " -ti 'dport = :2380'`"),
   /**
    * Requests that need its peers take long. The disks are not seen, so it is not known whether a
    * disk or the network is why.
@@ -68,8 +69,8 @@ public enum Cause implements Keyed {
   /** It and its peers do not reach each other. */
   NETWORK_PARTITION(
       "cut off from its peers",
-      "Check the firewalls and routes between % and its peers. To see which links are down, run"
-          + " there: `sudo etcd-probe watch`"),
+      "Check the firewalls and routes between % and its peers. To see its connections to them, run"
+          + " there: `ss -tan 'dport = :2380'`"),
   /** Two followers do not reach each other, although both reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
@@ -111,7 +112,7 @@ public enum Cause implements Keyed {
   LEADER_FLAPPING(
       "frequent leader elections",
       "Fix the members' findings first. If there are none, check the disk and the network on each"
-          + " node: `sudo etcd-probe watch`"),
+          + " node: `iostat -x 1 5; ip -s link`"),
   /** Its raft loop stands still. */
   RAFT_STUCK(
       "Raft loop stuck",
@@ -119,7 +120,8 @@ public enum Cause implements Keyed {
       "Check the disk on %: `iostat -x 1 5; sudo dmesg | tail`"),
   /** It is far behind the leader. */
   FOLLOWER_LAGGING(
-      "lagging behind the leader", "Check the disk and the network on %: `sudo etcd-probe watch`"),
+      "lagging behind the leader",
+      "On %, check the disk and the network: `iostat -x 1 5; ip -s link`"),
   /** More is asked of it than it can do. */
   OVERLOAD(
       "overloaded",

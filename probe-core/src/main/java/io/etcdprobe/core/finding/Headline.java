@@ -28,7 +28,16 @@ public record Headline(String title, Optional<Finding> finding) {
   public static String title(Finding finding) {
     return finding.member().equals(Finding.CLUSTER)
         ? capitalized(finding.cause().text())
-        : finding.member() + ": " + finding.cause().text();
+        : finding.member() + ": " + label(finding);
+  }
+
+  /** Silence alone does not prove a lack of CPU, so the title says only what was seen. */
+  private static String label(Finding finding) {
+    boolean silent =
+        finding.cause() == Cause.CPU_STARVED
+            && finding.evidence().stream()
+                .anyMatch(evidence -> evidence.key().equals("silent_seconds"));
+    return silent ? "not responding" : finding.cause().text();
   }
 
   /**

@@ -19,8 +19,8 @@ import java.util.List;
  */
 public final class CheckText {
 
-  /** A screen of 24 lines, less one for the prompt. */
-  private static final int SCREEN_LINES = 23;
+  /** A screen of 24 lines, less two for the prompt. */
+  private static final int SCREEN_LINES = 22;
 
   /**
    * How much room the checklist gets.
@@ -95,9 +95,16 @@ public final class CheckText {
           2,
           String.join(", ", merged));
     }
-    if (!report.impact().isEmpty() || !report.next().isEmpty()) {
-      page.blank();
+    // The details that follow in verbose output have the impact and the advice of each finding.
+    boolean repeated =
+        page.style().verbose()
+            && report.watch() != null
+            && report.status() != WatchStatus.OK
+            && report.status() != WatchStatus.UNKNOWN;
+    if (repeated || (report.impact().isEmpty() && report.next().isEmpty())) {
+      return;
     }
+    page.blank();
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
   }
@@ -106,12 +113,13 @@ public final class CheckText {
     return "  " + page.style().status(status, TextWidth.padded(status.name(), columns));
   }
 
-  /** Drops words from the end until the text takes at most so many lines. */
+  /** Drops clauses from the end, and then words, until the text takes at most so many lines. */
   private static String shortened(String text, int columns, int lines) {
     String kept = text;
     String shown = text;
     while (Page.wrap(shown, columns).size() > lines && kept.contains(" ")) {
-      kept = kept.substring(0, kept.lastIndexOf(' '));
+      int clause = Math.max(kept.lastIndexOf(". "), kept.lastIndexOf("; "));
+      kept = kept.substring(0, clause > 0 ? clause : kept.lastIndexOf(' '));
       shown = kept + " ... (see -v)";
     }
     return shown;
@@ -121,7 +129,7 @@ public final class CheckText {
     WatchReport watch = report.watch();
     if (watch != null) {
       page.blank();
-      WatchText.render(watch, page.style(), zone, page.out());
+      WatchText.details(watch, page.style(), zone, page.out());
     }
     DiskReport disk = report.disk();
     if (disk != null) {

@@ -14,6 +14,7 @@ import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.screen.Frame;
 import io.etcdprobe.export.text.screen.View;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -66,6 +67,32 @@ public final class WatchText {
     WatchText text = new WatchText(report, new Page(out, style), zone);
     text.head(null, "");
     text.body(style.verbose());
+  }
+
+  /** Writes the members and all findings, for an output that already has a verdict. */
+  public static void details(WatchReport report, Style style, ZoneId zone, Appendable out) {
+    WatchText text = new WatchText(report, new Page(out, style), zone);
+    new WatchTable(report, text.page).render(null);
+    text.body(true);
+  }
+
+  /** Returns the live screen for the first seconds, when an OK would be premature. */
+  public static View measuring(Instant now) {
+    return new View() {
+      @Override
+      public Frame frame(Style style) {
+        return Frame.of(
+            style,
+            page -> page.text("Measuring. The first verdict takes 5 to 10 seconds."),
+            _ -> {},
+            now);
+      }
+
+      @Override
+      public String summary(Style style) {
+        return "Stopped before the first verdict.\n";
+      }
+    };
   }
 
   /**

@@ -13,6 +13,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.EtcdctlTls;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -143,6 +144,24 @@ class CheckTextTest {
         .contains(
             new Item(
                 Topic.DISK, WatchStatus.UNKNOWN, "not confirmed: fsync p99 32ms (limit 10ms)"));
+  }
+
+  @Test
+  void doesNotBlameTheCpuInTheFirstLineForMereSilence() {
+    Finding silent =
+        new Finding(
+            "m1",
+            Cause.CPU_STARVED,
+            Severity.CRITICAL,
+            WatchReports.NOW,
+            "no response for 4s",
+            List.of(new Evidence("silent_seconds", 4, "/debug/vars")),
+            "");
+
+    assertThat(
+            cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(silent)))
+                .headline())
+        .isEqualTo("m1: not responding");
   }
 
   @Test

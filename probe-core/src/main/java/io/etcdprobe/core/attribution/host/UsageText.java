@@ -30,7 +30,7 @@ public final class UsageText {
           "No process on this node used more ",
           "Disk use rose",
           "CPU use rose",
-          "etcd-probe needs root to see ");
+          "Naming the process ");
 
   /** Beyond this, the time of day is easier to read. */
   private static final Duration LONG = Duration.ofHours(1);
@@ -130,7 +130,7 @@ public final class UsageText {
 
   /** The sentence if nothing can be read. */
   static String unseen(Resource resource) {
-    return "etcd-probe needs root to see which processes use " + name(resource);
+    return "Naming the process behind the " + name(resource) + " needs root on the host";
   }
 
   private static String name(Resource resource) {

@@ -118,7 +118,7 @@ public final class Advice {
   public static String disk(MemberWindow member, Facts facts, boolean hopeless) {
     return moveLeader(member, facts)
         + (hopeless
-            ? ("Find what else uses the disk on %s: `sudo etcd-probe watch`. If nothing does,"
+            ? ("On %s, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does,"
                     + " replace the disk or raise its IOPS limit, because it is too slow for etcd.")
                 .formatted(member.name())
             : Cause.DISK_SLOW.advice(member.name()));
@@ -126,7 +126,8 @@ public final class Advice {
 
   /** Returns how to read the log of a member that is down. */
   public static String readLog(String member, Facts facts) {
-    String check = "Check why etcd exited on " + member + ", such as a full disk or an OOM kill";
+    String check =
+        "Log in to " + member + " and check why etcd exited, such as a full disk or an OOM kill";
     return facts.servesKubernetes()
         ? check
             + ". For a static pod: `sudo sh -c 'tail -n 50 /var/log/pods/*_etcd-*/etcd/*.log'`. For"

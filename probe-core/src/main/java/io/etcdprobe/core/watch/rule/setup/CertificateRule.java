@@ -127,7 +127,9 @@ public final class CertificateRule implements Rule {
             + " -enddate -in "
             + ShellWord.of(source)
             + "`"
-        : "Replace the certificate file, which needs no restart. To check it: `openssl s_client"
+        : "Replace the certificate file on "
+            + first.chain.member()
+            + ", which needs no restart. To check it: `openssl s_client"
             + " -connect "
             + ShellWord.of(source.replaceAll("^https://|/$", ""))
             + " </dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate`";
