@@ -265,7 +265,7 @@ public final class WatchReports {
         List.of(
             new Evidence("slowest_fsync_seconds", 1.02, "etcd_disk_wal_fsync_duration_seconds"),
             new Evidence("limit_seconds", 0.9, "timing")),
-        "On m2, find what else uses the disk: `sudo pidstat -d 1 5`");
+        "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`");
   }
 
   /** A member does not answer. */

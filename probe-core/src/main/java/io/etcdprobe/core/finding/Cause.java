@@ -13,16 +13,16 @@ public enum Cause implements Keyed {
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
-      "On %, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does, check for"
-          + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
-          + " etcd-probe disk --no-burst`"),
+      "On %, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing does,"
+          + " check for throttling or exhausted burst credits, and measure the disk at a quiet"
+          + " time: `sudo etcd-probe disk --no-burst`"),
   /** Single fdatasyncs stand still for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
-      "On %, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does, check for"
-          + " throttling or exhausted burst credits, and measure the disk at a quiet time: `sudo"
-          + " etcd-probe disk --no-burst`"),
+      "On %, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing does,"
+          + " check for throttling or exhausted burst credits, and measure the disk at a quiet"
+          + " time: `sudo etcd-probe disk --no-burst`"),
   /** The volume is full. */
   DISK_FULL(
       "disk full",

@@ -130,7 +130,7 @@ public final class UsageText {
 
   /** The sentence if nothing can be read. */
   static String unseen(Resource resource) {
-    return "Naming the process behind the " + name(resource) + " needs root on the host";
+    return "Naming the process that uses " + name(resource) + " needs root on the host";
   }
 
   private static String name(Resource resource) {

@@ -118,8 +118,9 @@ public final class Advice {
   public static String disk(MemberWindow member, Facts facts, boolean hopeless) {
     return moveLeader(member, facts)
         + (hopeless
-            ? ("On %s, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does,"
-                    + " replace the disk or raise its IOPS limit, because it is too slow for etcd.")
+            ? ("On %s, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If"
+                   + " nothing does, replace the disk or raise its IOPS limit, because it is too"
+                   + " slow for etcd.")
                 .formatted(member.name())
             : Cause.DISK_SLOW.advice(member.name()));
   }

@@ -145,7 +145,7 @@ class FindingUsersTest {
         .endsWith(". Disk use rose, but no process accounts for it");
     users.complete(report(606), "m3", List.of(idle), Sight.ALL, 0, Place::of);
     assertThat(completed(new UsageHistory(), Sight.NONE, 605, stall).text())
-        .endsWith(". Naming the process behind the disk I/O needs root on the host");
+        .endsWith(". Naming the process that uses disk I/O needs root on the host");
   }
 
   @Test

@@ -41,9 +41,9 @@ class AdviceTest {
             only(leader().healthy(26), follower("m2").healthy(24).fsync(1.5).healthy(2), well)
                 .advice())
         .isEqualTo(
-            "On m2, find what else uses the disk: `sudo pidstat -d 1 5`. If nothing does, check"
-                + " for throttling or exhausted burst credits, and measure the disk at a quiet"
-                + " time: `sudo etcd-probe disk --no-burst`");
+            "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If nothing"
+                + " does, check for throttling or exhausted burst credits, and measure the disk at"
+                + " a quiet time: `sudo etcd-probe disk --no-burst`");
     assertThat(
             only(leader().healthy(24).fsync(1.5).healthy(2), follower("m2").healthy(26), well)
                 .advice())
