@@ -12,7 +12,7 @@ class TextWidthTest {
   @Test
   void shouldCountWhatATerminalShows() {
     assertThat(TextWidth.of("")).isZero();
-    assertThat(TextWidth.of("etcd-1µs…─▁")).isEqualTo(12);
+    assertThat(TextWidth.of("etcd-1 µs…─▁")).isEqualTo(12);
     assertThat(TextWidth.of("名前")).isEqualTo(4);
     assertThat(TextWidth.of("한글")).isEqualTo(4);
     assertThat(TextWidth.of("e\u0301")).isEqualTo(1);

@@ -30,6 +30,7 @@ import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,6 +38,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -164,12 +166,40 @@ public final class CheckCommand extends ProbeCommand {
     if (!settings.endpointsGiven()
         && (etcd == null || !etcd.running())
         && !listens(AccessOptions.uris(settings).getFirst())) {
-      return etcd == null ? checkMachine() : MachineCheck.stopped(etcd, tool(), Instant.now());
+      return etcd == null ? checkMachine() : checkWithout(etcd, check, settings);
     }
+    return run(check, settings).report(tool(), place(settings));
+  }
+
+  private ClusterChecklist run(ClusterCheck check, Settings settings)
+      throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     Duration longest =
         duration != null ? duration : format.get() == Format.npd ? OutputAudience.HURRY : LONGEST;
-    return check.run(cluster, settings, longest).report(tool(), place(settings));
+    return check.run(cluster, settings, longest);
+  }
+
+  /** Checks the cluster of a stopped local member through the members that its database lists. */
+  private CheckReport checkWithout(LocalEtcd stopped, ClusterCheck check, Settings settings)
+      throws UsageException, InterruptedException {
+    Path data = stopped.dataDirectory();
+    List<URI> members =
+        data == null || localOnly()
+            ? List.of()
+            : StoredMembers.clientUrls(data).stream()
+                // A password or a key must not go to a URL without the local member's TLS.
+                .filter(url -> url.getScheme().equals(stopped.endpoint().getScheme()))
+                .toList();
+    if (members.size() < 2) {
+      return MachineCheck.stopped(stopped, "no other member was checked", tool(), Instant.now());
+    }
+    settings.connectToCluster(members);
+    try {
+      return run(check, settings).report(tool(), " (stopped on this node)");
+    } catch (ProbeException unreachable) {
+      return MachineCheck.stopped(
+          stopped, "the others gave no result: " + unreachable.getMessage(), tool(), Instant.now());
+    }
   }
 
   private CheckReport checkMachine() throws UsageException, ProbeException {

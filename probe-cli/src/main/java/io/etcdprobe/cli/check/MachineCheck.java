@@ -71,14 +71,16 @@ final class MachineCheck {
     }
   }
 
-  /** Returns the result for a member whose process has exited. It writes nothing. */
-  static CheckReport stopped(LocalEtcd etcd, Tool tool, Instant now) {
+  /**
+   * Returns the result for a member whose process has exited. It writes nothing.
+   *
+   * @param others says why there is no result for the other members
+   */
+  static CheckReport stopped(LocalEtcd etcd, String others, Tool tool, Instant now) {
     List<CheckReport.Item> items = new ArrayList<>();
     items.add(
         new CheckReport.Item(
-            Topic.QUORUM,
-            WatchStatus.CRITICAL,
-            "this node's member is down; the others were not checked"));
+            Topic.QUORUM, WatchStatus.CRITICAL, "this node's member is down, and " + others));
     Path directory = etcd.usableWalDirectory();
     if (directory != null) {
       items.add(volume(directory));

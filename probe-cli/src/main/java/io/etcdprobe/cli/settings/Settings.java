@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -263,6 +264,15 @@ public final class Settings {
   void connectTo(LocalEtcd etcd) {
     local = etcd;
     fill(ClusterOptions.ENDPOINTS, etcd.endpoint());
+  }
+
+  /** Replaces the endpoint of a stopped local member by those of all members of its cluster. */
+  public void connectToCluster(List<URI> members) {
+    set(
+        new SettingValue(
+            ClusterOptions.ENDPOINTS,
+            members.stream().map(URI::toString).collect(Collectors.joining(",")),
+            SettingValue.FOUND));
   }
 
   /** Takes the certificates of the member on this machine that the user did not name. */

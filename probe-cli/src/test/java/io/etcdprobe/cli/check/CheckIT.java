@@ -10,6 +10,8 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Smoke;
+import io.etcdprobe.testing.Waits;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code check} on a real cluster, and on machines without a running etcd. */
 class CheckIT {
@@ -111,14 +114,45 @@ class CheckIT {
     }
   }
 
+  @Concurrent
+  @ParameterizedTest
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void checksTheOtherMembersWhenTheLocalOneHasStopped(EtcdBuild build) throws Exception {
+    Path varLib = Files.createDirectory(scratch.resolve("lib"));
+    Path etcd = Files.createDirectory(varLib.resolve("etcd"));
+    try (EtcdCluster cluster = new EtcdCluster(build, etcd, 3)) {
+      Waits.await("the database lists all members")
+          .until(() -> StoredMembers.clientUrls(etcd.resolve("m1")).size() == 3);
+      cluster.member(0).kill();
+      Files.move(etcd.resolve("m1"), etcd.resolve("default"));
+
+      Result result = inNamespaces("--mount", varLib, "check", "--verbose");
+
+      assertThat(result.text()).contains("m1: member down", "(stopped on this node)", "2 of 3");
+      assertThat(result.status()).isIn(1, 2);
+    }
+  }
+
+  @Test
+  void findsNoMembersInADatabaseThatIsCutOff() throws Exception {
+    Files.write(
+        Files.createDirectories(scratch.resolve("member/snap")).resolve("db"), new byte[100]);
+
+    assertThat(StoredMembers.clientUrls(scratch)).isEmpty();
+  }
+
   /** Runs a command where no other process or listener is visible, with this as /var/lib. */
   private Result onEmptyMachine(Path varLib, String... arguments) throws Exception {
+    return inNamespaces("--net", varLib, arguments);
+  }
+
+  private Result inNamespaces(String namespace, Path varLib, String... arguments) throws Exception {
     Require.root();
     List<String> machine =
         List.of(
             "unshare",
             "--pid",
-            "--net",
+            namespace,
             "--fork",
             "--kill-child",
             "--mount-proc",

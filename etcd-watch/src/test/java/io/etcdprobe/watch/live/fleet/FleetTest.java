@@ -207,7 +207,8 @@ class FleetTest {
     assertThat(finding.contributors()).containsExactly(backup);
     assertThat(finding.text())
         .contains(
-            ". Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of all, ");
+            ". Meanwhile tar (backup.service) wrote 31 MB/s to the same device, 94% of the total,"
+                + " ");
     assertThat(cluster.trouble()).isEmpty();
   }
 

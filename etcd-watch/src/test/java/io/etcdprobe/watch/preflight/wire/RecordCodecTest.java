@@ -65,7 +65,7 @@ class RecordCodecTest {
     try {
       assertThat(RecordCodec.decode(bytes)).isNotNull();
     } catch (PreflightException refused) {
-      assertThat(refused).hasMessageContaining("use the same version on all members");
+      assertThat(refused).hasMessageContaining("Use the same version on all members");
     }
   }
 

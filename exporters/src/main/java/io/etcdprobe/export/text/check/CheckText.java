@@ -118,7 +118,9 @@ public final class CheckText {
     String kept = text;
     String shown = text;
     while (Page.wrap(shown, columns).size() > lines && kept.contains(" ")) {
-      int clause = Math.max(kept.lastIndexOf(". "), kept.lastIndexOf("; "));
+      int clause =
+          Math.max(
+              kept.lastIndexOf(". "), Math.max(kept.lastIndexOf("; "), kept.lastIndexOf(", ")));
       kept = kept.substring(0, clause > 0 ? clause : kept.lastIndexOf(' '));
       shown = kept + " ... (see -v)";
     }

@@ -290,6 +290,9 @@ final class Impact {
 
   private String redundancy() {
     int margin = facts.quorum().margin();
+    if (facts.quorum().serving() == 0 && !facts.quorum().known() && cluster.members().size() == 1) {
+      return "Clients of this member get errors. The rest of its cluster is unknown.";
+    }
     if (facts.quorum().serving() == 0) {
       return "No write can commit, unless only etcd-probe's own connection is at fault.";
     }

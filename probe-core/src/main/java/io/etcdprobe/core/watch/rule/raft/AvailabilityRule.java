@@ -127,7 +127,9 @@ public final class AvailabilityRule implements Rule {
                     reason(member, error),
                     answered
                         ? quorum.text()
-                        : "no other member responds, so check this machine's network too"))
+                        : cluster.members().size() == 1
+                            ? "no other member is known"
+                            : "no other member responds, so check this machine's network too"))
         .advice(
             error.kind() == ReadError.Kind.REFUSED
                 ? Advice.readLog(member.name(), facts)

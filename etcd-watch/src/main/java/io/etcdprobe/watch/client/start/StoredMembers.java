@@ -1,0 +1,146 @@
+package io.etcdprobe.watch.client.start;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Reads the member list from the database of a member that is not running, so that the rest of its
+ * cluster can be found. It takes no lock and reads only a few pages.
+ *
+ * <p>etcd keeps each member as JSON in the bucket {@code members}
+ * (server/storage/schema/bucket.go). The page layout is that of bbolt (internal/common/page.go and
+ * meta.go).
+ */
+public final class StoredMembers {
+
+  private static final int MAGIC = 0xED0CDAED;
+  private static final int HEADER_BYTES = 16;
+  private static final int ELEMENT_BYTES = 16;
+  private static final int META_BYTES = 80;
+  private static final int BRANCH_FLAG = 1;
+
+  /** Bounds the work on a damaged file. Two small buckets need far less. */
+  private static final int MAX_READ_BYTES = 4 << 20;
+
+  private final FileChannel file;
+  private int pageBytes;
+  private int readBytes;
+
+  private StoredMembers(FileChannel file) {
+    this.file = file;
+  }
+
+  /**
+   * Returns the first usable client URL of each member, or none if the database is missing,
+   * unreadable or damaged.
+   */
+  public static List<URI> clientUrls(Path dataDirectory) {
+    Path database = dataDirectory.resolve("member/snap/db");
+    if (!Files.isRegularFile(database, LinkOption.NOFOLLOW_LINKS)) {
+      return List.of();
+    }
+    try (FileChannel file =
+        FileChannel.open(database, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+      List<URI> urls = new ArrayList<>();
+      for (ByteBuffer value : new StoredMembers(file).members()) {
+        Json.mapper()
+            .readTree(text(value))
+            .path("clientURLs")
+            .valueStream()
+            .map(JsonNode::asText)
+            .filter(url -> ClientUrl.unusable(url) == null)
+            .findFirst()
+            .map(URI::create)
+            .ifPresent(urls::add);
+      }
+      return urls.stream().distinct().toList();
+    } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException damaged) {
+      return List.of();
+    }
+  }
+
+  private Collection<ByteBuffer> members() throws IOException {
+    ByteBuffer first = read(0, META_BYTES);
+    pageBytes = first.getInt(24);
+    ByteBuffer second = read(pageBytes, META_BYTES);
+    // The two meta pages are written in turns. The one with the higher transaction ID is current.
+    ByteBuffer meta = second.getLong(64) > first.getLong(64) ? second : first;
+    if (meta.getInt(16) != MAGIC || pageBytes < META_BYTES) {
+      throw new IOException("not a bbolt file");
+    }
+    ByteBuffer bucket = entries(page(meta.getLong(32))).get("members");
+    if (bucket == null) {
+      return List.of();
+    }
+    // A small bucket has no root page. Its only leaf follows its header.
+    long root = bucket.getLong(0);
+    return entries(
+            root == 0 ? slice(bucket, HEADER_BYTES, bucket.limit() - HEADER_BYTES) : page(root))
+        .values();
+  }
+
+  /** Returns the keys and values of the tree under a page. */
+  private Map<String, ByteBuffer> entries(ByteBuffer root) throws IOException {
+    Map<String, ByteBuffer> entries = new TreeMap<>();
+    Deque<ByteBuffer> pages = new ArrayDeque<>(List.of(root));
+    while (!pages.isEmpty()) {
+      ByteBuffer page = pages.pop();
+      for (int i = 0; i < Short.toUnsignedInt(page.getShort(10)); i++) {
+        int element = HEADER_BYTES + i * ELEMENT_BYTES;
+        if ((page.getShort(8) & BRANCH_FLAG) != 0) {
+          pages.push(page(page.getLong(element + 8)));
+        } else {
+          int key = element + page.getInt(element + 4);
+          int keyBytes = page.getInt(element + 8);
+          entries.put(
+              text(slice(page, key, keyBytes)),
+              slice(page, key + keyBytes, page.getInt(element + 12)));
+        }
+      }
+    }
+    return entries;
+  }
+
+  private ByteBuffer page(long id) throws IOException {
+    long overflow = Integer.toUnsignedLong(read(id * pageBytes, HEADER_BYTES).getInt(12));
+    return read(id * pageBytes, (overflow + 1) * pageBytes);
+  }
+
+  private ByteBuffer read(long position, long length) throws IOException {
+    if (length < 0 || length > MAX_READ_BYTES - readBytes) {
+      throw new IOException("too large for a member list");
+    }
+    readBytes += (int) length;
+    ByteBuffer bytes = ByteBuffer.allocate((int) length).order(ByteOrder.LITTLE_ENDIAN);
+    if (file.read(bytes, position) != length) {
+      throw new IOException("truncated");
+    }
+    return bytes.flip();
+  }
+
+  private static ByteBuffer slice(ByteBuffer bytes, int from, int length) {
+    return bytes.slice(from, length).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private static String text(ByteBuffer bytes) {
+    return StandardCharsets.UTF_8.decode(bytes).toString();
+  }
+}
