@@ -119,8 +119,8 @@ public final class Advice {
     return moveLeader(member, facts)
         + (hopeless
             ? ("On %s, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`. If"
-                   + " nothing does, replace the disk or raise its IOPS limit, because it is too"
-                   + " slow for etcd.")
+                    + " nothing does, replace the disk or raise its IOPS limit, because it is too"
+                    + " slow for etcd.")
                 .formatted(member.name())
             : Cause.DISK_SLOW.advice(member.name()));
   }
