@@ -4,12 +4,8 @@
 @param CheckChapter chapter
 @param String id
 !{var result = chapter.result();}
-@if(!result.impact().isEmpty())
-  <p class="lead"><strong>Impact.</strong> <bdi>${result.impact()}</bdi></p>
-@endif
-@if(!result.next().isEmpty())
-  <p class="lead"><strong>Next.</strong> @template.report.advice(result.next())</p>
-@endif
+@template.report.footer("Impact", result.impact())
+@template.report.footer("Next", result.next())
 <section aria-labelledby="${id}-checks">
   <h3 id="${id}-checks">Checks</h3>
   <ul class="card overview checklist">

@@ -27,7 +27,7 @@ class CopyIT {
         .contains(
             "ended with 0",
             COMPLAINT + careless.resolve("lib/cluster.aot"),
-            "lib/make-caches once");
+            "To rebuild it, run: " + careless.resolve("lib/make-caches"));
   }
 
   @Test

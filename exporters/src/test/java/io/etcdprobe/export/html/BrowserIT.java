@@ -13,8 +13,6 @@ import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.Listeners;
 import io.etcdprobe.testing.Require;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,8 +72,7 @@ class BrowserIT {
     String healthy = status(SidecarReports.healthy(), Histories.healthy(5));
     String critical = status(SidecarReports.critical(), history);
     AtomicInteger requests = new AtomicInteger();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer server = Listeners.plainServer();
     serve(server, "/healthy", () -> healthy);
     serve(server, "/critical", () -> critical);
     serve(server, "/hostile", () -> status(SidecarReports.hostile(), history));

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.server;
 
+import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.ClusterHistory;
@@ -7,6 +8,8 @@ import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -67,5 +70,14 @@ public final class Listeners {
       request.headers(headers);
     }
     return request;
+  }
+
+  /**
+   * Creates a server on loopback without our handlers. The JDK reads its limits once per process,
+   * so this sets ours first, for the listeners of later tests.
+   */
+  public static HttpServer plainServer() throws IOException {
+    ServerLimits.of(Runtime.getRuntime().maxMemory()).set();
+    return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   }
 }

@@ -29,7 +29,7 @@ class WorkspaceIT {
 
       assertThat(refusal(volume.path()))
           .contains("the kernel has made read-only after a disk error")
-          .doesNotContain("remount it");
+          .contains("run fsck before you remount it");
     }
   }
 

@@ -149,7 +149,7 @@ class CanStopIT {
       assertThat(result.text()).contains("the peer certificate of m2 expired at 2021-01-01");
       Result watched = ProbeProcess.inside("check", "--endpoints=" + cluster.member(0).endpoint());
       assertThat(watched.status()).isEqualTo(2);
-      assertThat(watched.text()).contains("m2: certificate needs renewal");
+      assertThat(watched.text()).startsWith("CRITICAL m1, m2, m3: certificate needs renewal");
     }
   }
 

@@ -278,7 +278,9 @@ final class TroubledCluster implements AutoCloseable {
   /** Moves the leadership, as the answer advises. */
   void moveLeadership(StopAnswer answer) throws IOException, InterruptedException {
     String advice = String.valueOf(answer.reasons().getLast().advice());
-    cluster.member(index(answer.member())).ctl("move-leader", advice.replaceFirst(".* ", ""));
+    cluster
+        .member(index(answer.member()))
+        .ctl("move-leader", advice.replaceFirst(".*move-leader (\\p{XDigit}+).*", "$1"));
   }
 
   /** Kills a member as a power cut would. */

@@ -62,7 +62,7 @@ class IopingIT {
   @Test
   void shouldDrawTheDistribution() {
     assertThat(ours("-c 40 -i 0 -q --histogram").out())
-        .containsPattern("\\n +\\d+ [µu]s  [█#]+.* \\d+ \\(");
+        .containsPattern("\\n +\\d+[µum]s  [█#]+.* \\d+ \\(");
   }
 
   @Test

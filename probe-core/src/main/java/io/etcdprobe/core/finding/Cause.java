@@ -37,8 +37,8 @@ public enum Cause implements Keyed {
   CPU_STARVED(
       "CPU starved",
       Felt.THROUGH_ALL,
-      "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and whether"
-          + " CPU or memory is short: `ps -L -o stat,wchan -C etcd | sort | uniq -c; vmstat 1 5`."
+      "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and look for"
+          + " steal (st) and swapping: `ps -L -o stat,wchan -C etcd | sort | uniq -c; vmstat 1 5`."
           + " If not, check its cgroup limits and whether its log output is blocked."),
   /** Messages to and from its peers take long. */
   NETWORK_SLOW(

@@ -354,7 +354,7 @@ class WatchByScriptTest {
           .extracting(Finding::text)
           .containsExactly(
               "the clock of etcd-probe's machine jumped "
-                  + (forwards ? "forward by 1h, or the machine was suspended" : "back by 60m"));
+                  + (forwards ? "forward by 1h, or the machine was suspended" : "back by 1h"));
       seconds(100);
       assertThat(reports.getLast().findings()).isEmpty();
     }

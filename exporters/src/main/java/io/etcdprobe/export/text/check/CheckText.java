@@ -27,13 +27,18 @@ public final class CheckText {
    *
    * @param linesPerItem longer texts are shortened
    * @param listsOk whether each OK row has its own line, or all share one
+   * @param subject whether to say what was checked
    */
-  private record Layout(int linesPerItem, boolean listsOk) {}
+  private record Layout(int linesPerItem, boolean listsOk, boolean subject) {}
 
   /** From the most detailed to the shortest. Problems and commands are the last to lose room. */
   private static final List<Layout> LAYOUTS =
       List.of(
-          new Layout(4, true), new Layout(4, false), new Layout(3, false), new Layout(2, false));
+          new Layout(4, true, true),
+          new Layout(4, false, true),
+          new Layout(3, false, false),
+          new Layout(2, false, false),
+          new Layout(1, false, false));
 
   private CheckText() {}
 
@@ -46,7 +51,7 @@ public final class CheckText {
   public static void render(CheckReport report, Style style, ZoneId zone, Appendable out) {
     Page page = new Page(out, style);
     if (style.verbose()) {
-      summary(report, page, new Layout(Integer.MAX_VALUE, true));
+      summary(report, page, new Layout(Integer.MAX_VALUE, true, true));
       details(report, page, zone);
       return;
     }
@@ -68,8 +73,10 @@ public final class CheckText {
   private static void summary(CheckReport report, Page page, Layout layout) {
     page.verdict(report.status(), report.headline() + ".");
     page.blank();
-    page.text(report.subject() + ".");
-    page.blank();
+    if (layout.subject()) {
+      page.text(report.subject() + ".");
+      page.blank();
+    }
     int statusColumns =
         report.items().stream().mapToInt(item -> item.status().name().length()).max().orElse(0);
     int topicColumns =

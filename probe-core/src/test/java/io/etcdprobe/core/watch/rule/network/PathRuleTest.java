@@ -496,7 +496,7 @@ class PathRuleTest {
           assertThat(processSilent.cause()).isEqualTo(Cause.CPU_STARVED);
           assertThat(processSilent.text())
               .contains("its host still responds", "the process is paused");
-          assertThat(processSilent.advice()).contains("A hanging disk");
+          assertThat(processSilent.advice()).contains("waits for the disk");
         });
   }
 
