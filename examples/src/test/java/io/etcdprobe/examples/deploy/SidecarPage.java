@@ -126,7 +126,8 @@ final class SidecarPage implements AutoCloseable {
             availability(),
             List.of(
                 new CertificateExpiry(
-                    "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))));
+                    "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))),
+            null);
     DiskProbeReport probe =
         new DiskProbeReport(
             ProbeState.BACKING_OFF,

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param peers the member's connections to its peers; null elsewhere than on a member's machine
  * @param availability what matters if a member is to be stopped: see etcd-probe can-stop
  * @param certificates the certificates that could be read
+ * @param protection the state of --protect; null if that is off
  */
 public record WatchReport(
     Instant time,
@@ -34,7 +35,8 @@ public record WatchReport(
     List<Finding> findings,
     @Nullable PeersReport peers,
     @Nullable ClusterAvailability availability,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates,
+    @Nullable Protection protection) {
 
   /**
    * The cluster as a whole.
@@ -115,7 +117,7 @@ public record WatchReport(
       List<Finding> findings,
       @Nullable PeersReport peers,
       @Nullable ClusterAvailability availability) {
-    this(time, status, cluster, members, unwatched, findings, peers, availability, List.of());
+    this(time, status, cluster, members, unwatched, findings, peers, availability, List.of(), null);
   }
 
   private WatchReport with(
@@ -125,7 +127,16 @@ public record WatchReport(
       WatchStatus itsStatus,
       @Nullable PeersReport connections) {
     return new WatchReport(
-        time, itsStatus, cluster, itsMembers, others, its, connections, availability, certificates);
+        time,
+        itsStatus,
+        cluster,
+        itsMembers,
+        others,
+        its,
+        connections,
+        availability,
+        certificates,
+        protection);
   }
 
   /** The same with the connections of the member on this machine. */
@@ -141,7 +152,31 @@ public record WatchReport(
   /** Returns the same report with other facts for stopping a member. */
   public WatchReport withAvailability(ClusterAvailability facts) {
     return new WatchReport(
-        time, status, cluster, members, unwatched, findings, peers, facts, certificates);
+        time,
+        status,
+        cluster,
+        members,
+        unwatched,
+        findings,
+        peers,
+        facts,
+        certificates,
+        protection);
+  }
+
+  /** Returns the same report with the state of {@code --protect}. */
+  public WatchReport withProtection(Protection state) {
+    return new WatchReport(
+        time,
+        status,
+        cluster,
+        members,
+        unwatched,
+        findings,
+        peers,
+        availability,
+        certificates,
+        state);
   }
 
   /** The report of a cluster of which nothing is known. */
@@ -181,7 +216,8 @@ public record WatchReport(
         findings,
         peers,
         availability,
-        certificates);
+        certificates,
+        protection);
   }
 
   /**

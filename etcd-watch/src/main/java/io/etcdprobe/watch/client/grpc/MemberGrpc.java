@@ -16,6 +16,7 @@ import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
+import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
@@ -26,6 +27,7 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.member.Alarm;
 import io.etcdprobe.core.watch.member.DataHash;
 import io.etcdprobe.core.watch.member.MemberInfo;
+import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.member.StatusReading;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -58,6 +60,9 @@ public final class MemberGrpc implements AutoCloseable {
    * A hash takes as long as reading the whole database, and etcd finishes it even if we give up.
    */
   private static final long HASH_TIMEOUT_NANOS = 60_000_000_000L;
+
+  /** A handover takes about three of the leader's fdatasyncs, so the usual timeout is too short. */
+  private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(10);
 
   private final KeptChannel kept;
   private final AuthToken login;
@@ -179,6 +184,38 @@ public final class MemberGrpc implements AutoCloseable {
         HashKVRequest.newBuilder().setRevision(revision).build(),
         answer -> new DataHash(revision, answer.getCompactRevision(), answer.getHash()),
         Math.max(timeout.toNanos(), HASH_TIMEOUT_NANOS));
+  }
+
+  /**
+   * Asks this member to hand the leadership to another, and waits up to ten seconds until that one
+   * leads. Fails if this member does not lead. Needs root if authentication is on.
+   *
+   * @param targetId lower-case hexadecimal
+   * @return the target's ID
+   */
+  public ReadResult<String> moveLeader(String targetId) {
+    ReadResult<String> result =
+        call(
+            MaintenanceGrpc.getMoveLeaderMethod(),
+            MoveLeaderRequest.newBuilder()
+                .setTargetID(Long.parseUnsignedLong(targetId, 16))
+                .build(),
+            answer -> targetId,
+            MOVE_TIMEOUT.toNanos());
+    ReadError error = result.error();
+    if (error == null) {
+      return result;
+    }
+    return switch (error.kind()) {
+      case TIMEOUT ->
+          result.failed(
+              new ReadError(error.kind(), "no handover within " + MOVE_TIMEOUT.toSeconds() + "s"));
+      case FORBIDDEN ->
+          result.failed(
+              new ReadError(
+                  error.kind(), "permission denied, because MoveLeader needs the root role"));
+      default -> result;
+    };
   }
 
   /** Reads a key, which may be missing, and returns the store's revision. Needs a quorum. */

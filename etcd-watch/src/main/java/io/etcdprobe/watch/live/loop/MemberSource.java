@@ -63,6 +63,15 @@ public interface MemberSource extends AutoCloseable {
   /** Reads the key behind {@code can-stop --hold}. */
   ReadResult<Optional<StopHold>> hold();
 
+  /**
+   * Asks this member to hand the leadership to another, and waits up to ten seconds until that one
+   * leads. Fails if this member does not lead. Needs root if authentication is on.
+   *
+   * @param targetId lower-case hexadecimal
+   * @return the target's ID
+   */
+  ReadResult<String> moveLeader(String targetId);
+
   /** Reads the keys of the Kubernetes API servers. The member responds without its peers. */
   ReadResult<ApiServerKeys> apiServers();
 

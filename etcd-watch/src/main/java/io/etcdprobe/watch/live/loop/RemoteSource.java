@@ -298,6 +298,11 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
+  public ReadResult<String> moveLeader(String targetId) {
+    return overGrpc(() -> grpc.moveLeader(targetId));
+  }
+
+  @Override
   public ReadResult<ApiServerKeys> apiServers() {
     return overGrpc(() -> KubernetesKeys.read(grpc));
   }

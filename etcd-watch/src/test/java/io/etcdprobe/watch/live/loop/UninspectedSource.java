@@ -30,6 +30,11 @@ interface UninspectedSource extends MemberSource {
   }
 
   @Override
+  default ReadResult<String> moveLeader(String targetId) {
+    return refused();
+  }
+
+  @Override
   default ReadResult<V2Store> v2Store() {
     return refused();
   }

@@ -92,7 +92,8 @@ public final class ClusterReport {
         findings,
         null,
         availability,
-        certificates(window.certificates()));
+        certificates(window.certificates()),
+        null);
   }
 
   /** Returns the expiry of each certificate, and of the CA that is due first. */

@@ -1,0 +1,59 @@
+package io.etcdprobe.core.finding;
+
+import io.etcdprobe.core.common.json.Keyed;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of {@code --protect}, which keeps the leadership off a member with a disk or CPU
+ * problem.
+ *
+ * @param mode whether it acts, or only reports what it would do
+ * @param budgetLeft how many more leader changes the last hour allows, from 0
+ * @param standingDownUntil when it may act again after a move that failed or did not help, UTC;
+ *     null if it is not standing down
+ * @param recovering the names of the members in their recovery period, sorted
+ * @param counts the number of events since protection started, by the value of {@code event}
+ * @param events the latest five events, oldest first
+ */
+public record Protection(
+    Mode mode,
+    int budgetLeft,
+    @Nullable Instant standingDownUntil,
+    List<String> recovering,
+    Map<String, Long> counts,
+    List<ProtectionEvent> events) {
+
+  /** Whether protection acts. A report has no protection if it is off. */
+  public enum Mode implements Keyed {
+    OFF,
+    DRY_RUN,
+    ON
+  }
+
+  /** Copies the collections. */
+  public Protection {
+    recovering = List.copyOf(recovering);
+    counts = Collections.unmodifiableMap(new TreeMap<>(counts));
+    events = List.copyOf(events);
+  }
+
+  /**
+   * Returns the events that a report has and the one before it lacks, oldest first.
+   *
+   * @param before null before the first report
+   */
+  public static List<ProtectionEvent> between(@Nullable WatchReport before, WatchReport after) {
+    Protection then = before == null ? null : before.protection();
+    Protection now = after.protection();
+    return now == null
+        ? List.of()
+        : now.events.stream()
+            .filter(event -> then == null || !then.events.contains(event))
+            .toList();
+  }
+}
