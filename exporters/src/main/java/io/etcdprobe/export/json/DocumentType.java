@@ -17,6 +17,7 @@ import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.FindingsSummary;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.core.watch.fleet.FleetSummary;
@@ -88,11 +89,27 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<FindingEvent> EVENT =
       new DocumentType<>("event", FindingEvent.class);
 
+  /** A line of a sidecar's events about {@code --protect}. */
+  public static final DocumentType<ProtectionEvent> PROTECTION =
+      new DocumentType<>("protection", ProtectionEvent.class);
+
   /** All kinds. */
   public static final List<DocumentType<?>> ALL =
       List.of(
-          CHECK, DISK, COMPARE, PREFLIGHT, EXPLAIN, TOP, WATCH, FLEET, SIDECAR, FINDINGS, HEATMAP,
-          EVENT, CAN_STOP);
+          CHECK,
+          DISK,
+          COMPARE,
+          PREFLIGHT,
+          EXPLAIN,
+          TOP,
+          WATCH,
+          FLEET,
+          SIDECAR,
+          FINDINGS,
+          HEATMAP,
+          EVENT,
+          PROTECTION,
+          CAN_STOP);
 
   /** Name and version of the format, such as {@code etcd-probe/disk/v1}. */
   public String schema() {

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +128,7 @@ public final class WatchRecord implements AutoCloseable {
     return List.of(
         report.cluster().leader(),
         report.cluster().term(),
+        report.protection() == null ? Map.of() : report.protection().counts(),
         report.members().stream().filter(MemberReport::reachable).map(MemberReport::name).toList(),
         report.findings().stream().map(WatchRecord::identity).toList());
   }

@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.FaultsException;
+import io.etcdprobe.watch.live.loop.ProtectOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,10 +11,15 @@ import java.util.List;
  * @param cluster of the local member; unused if there are {@code fleet} clusters
  * @param probe of the local member's disk
  * @param output where results go
+ * @param protect whether to keep the leadership off the local member while it is sick
  * @param fleet the many clusters, if they are watched instead
  */
 public record SidecarOptions(
-    ClusterOptions cluster, ProbeOptions probe, OutputOptions output, FleetOptions fleet) {
+    ClusterOptions cluster,
+    ProbeOptions probe,
+    OutputOptions output,
+    ProtectOptions protect,
+    FleetOptions fleet) {
 
   /** Everything that can be set, in the order of the help and the documentation. */
   public static final List<Setting<?>> SETTINGS = settings();
@@ -22,6 +28,7 @@ public record SidecarOptions(
     List<Setting<?>> all = new ArrayList<>(ClusterOptions.SETTINGS);
     all.addAll(ProbeOptions.SETTINGS);
     all.addAll(OutputOptions.SETTINGS);
+    all.addAll(ProtectSettings.SETTINGS);
     all.addAll(FleetOptions.SETTINGS);
     return List.copyOf(all);
   }
@@ -38,6 +45,7 @@ public record SidecarOptions(
             ClusterOptions.read(reader, settings),
             ProbeOptions.read(reader),
             OutputOptions.read(reader),
+            ProtectSettings.read(reader),
             FleetOptions.read(reader));
     if (options.fleet.clusters() != null) {
       refuseOthers(settings, reader);

@@ -13,12 +13,14 @@ import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
@@ -155,6 +157,11 @@ public final class Sidecar implements AutoCloseable {
             .map(Object::toString)
             .collect(Collectors.joining(", "))
         + (options.cluster().canary().written() ? "" : " without test writes")
+        + switch (options.protect().mode()) {
+          case OFF -> "";
+          case DRY_RUN -> "; protecting the leadership (dry run)";
+          case ON -> "; protecting the leadership";
+        }
         + "; "
         + (probe.directory() == null
             ? "not probing the disk (probe-dir is not set)"
@@ -251,6 +258,8 @@ public final class Sidecar implements AutoCloseable {
     OutputTargets.write(
         FindingEvent.between(before == null ? null : before.watch(), watched, null),
         components.events());
+    Protection.between(before == null ? null : before.watch(), watched)
+        .forEach(event -> components.events().offer(DocumentType.PROTECTION.line(event)));
     components.record().take(watched);
     components.keepHeatmap(report);
     logListener();

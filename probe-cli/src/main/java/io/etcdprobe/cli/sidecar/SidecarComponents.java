@@ -6,6 +6,7 @@ import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
+import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
@@ -197,6 +198,7 @@ final class SidecarComponents implements AutoCloseable {
     // A new volume must not be compared with the old one.
     boolean otherWatch =
         !wanted.cluster().equals(options.cluster())
+            || !wanted.protect().equals(options.protect())
             || !Objects.equals(wanted.probe().directory(), options.probe().directory());
     boolean otherMachine =
         !wanted.probe().equals(options.probe())
@@ -277,7 +279,9 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   private WatchedCluster watch(SidecarOptions wanted) throws UsageException {
+    ProtectSettings.prepare(wanted.protect(), wanted.cluster().canary().written());
     WatchedCluster started = WatchedCluster.start(wanted.cluster(), host);
+    started.watch().protect(wanted.protect(), true, what -> log.write("protect", what));
     started.watch().whenUnusual(timer::wake);
     if (trace != null) {
       started.watch().traceTo(trace::add);

@@ -15,18 +15,21 @@ import io.etcdprobe.cli.fleet.FleetWatch;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.OutputOptions;
+import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.FleetReport;
 import io.etcdprobe.export.log.WatchRecord;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.live.loop.ProtectOptions;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -61,7 +64,7 @@ import picocli.CommandLine.Spec;
       "etcd-probe watch --endpoints 10.0.0.1:2379 # a remote cluster",
       "sudo etcd-probe watch --duration 1h > watch.log # one line for each change"
     },
-    options = {"--endpoints", "--cacert", "--cert", "--key", "--duration", "--format"})
+    options = {"--endpoints", "--cacert", "--cert", "--key", "--duration", "--protect", "--format"})
 public final class WatchCommand extends ProbeCommand {
 
   private static final Duration JUDGE_EVERY = Duration.ofSeconds(1);
@@ -97,6 +100,10 @@ public final class WatchCommand extends ProbeCommand {
       converter = DurationText.class,
       description = "stop after this time (default: run until you quit)")
   private @Nullable Duration length;
+
+  @Mixin
+  private final SettingOptions protection =
+      SettingOptions.of(ProtectSettings.PROTECT, ProtectSettings.STATE_DIR);
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
 
@@ -196,6 +203,10 @@ public final class WatchCommand extends ProbeCommand {
     if (interval.compareTo(WatchOptions.LONGEST_INTERVAL) > 0) {
       throw new UsageException("--interval must be at most 8s, because older results are stale.");
     }
+    ProtectOptions protect =
+        new ProtectOptions(
+            Objects.requireNonNull(protection.get(ProtectSettings.PROTECT)),
+            Objects.requireNonNull(protection.get(ProtectSettings.STATE_DIR)));
     Settings settings = cluster.settings();
     StopSignals.handle(stop::countDown, () -> {});
     try (WatchRecord kept = kept();
@@ -208,6 +219,8 @@ public final class WatchCommand extends ProbeCommand {
                 interval,
                 true);
         WatchOutput output = new WatchOutput(format.get(), display.style(), why, kept)) {
+      ProtectSettings.prepare(protect, live.writes());
+      live.watch().protect(protect, false, what -> System.err.println("etcd-probe: " + what));
       AccessOptions.announce(settings);
       output.openScreen("", stop::countDown);
       if (trace != null) {

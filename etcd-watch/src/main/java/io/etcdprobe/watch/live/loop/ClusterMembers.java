@@ -10,6 +10,7 @@ import io.etcdprobe.core.watch.window.Membership;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -118,6 +119,19 @@ final class ClusterMembers {
                 .map(sampler -> sampler.source))
         .findFirst()
         .orElse(null);
+  }
+
+  /**
+   * Returns the source of a watched member, preferably at an endpoint that responds.
+   *
+   * @throws java.util.NoSuchElementException if no watched member has this ID
+   */
+  MemberSource source(String id) {
+    return samplers.values().stream()
+        .filter(sampler -> sampler.member.id.equals(id))
+        .min(Comparator.comparing(sampler -> !sampler.member.answers()))
+        .orElseThrow()
+        .source;
   }
 
   /** Returns the watched endpoints, except those of a proxy or load balancer. */

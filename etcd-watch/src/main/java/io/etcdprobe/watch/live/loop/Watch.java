@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.history.ClusterHistory;
@@ -71,6 +72,8 @@ public final class Watch implements AutoCloseable {
 
   /** Names keys in findings; null if nobody asked for that. */
   private @Nullable KeysOnDemand keys;
+
+  private @Nullable LeaderProtection protection;
 
   /**
    * @param shared what the watches of all clusters share; null for the only one
@@ -190,6 +193,20 @@ public final class Watch implements AutoCloseable {
    */
   public void traceTo(Consumer<WatchReadings> trace) {
     this.trace = trace;
+  }
+
+  /**
+   * From now on keeps the leadership off a sick member, unless the mode is off. Call it once, from
+   * the thread that judges.
+   *
+   * @param localOnly whether to move the leadership only away from the first endpoint's member,
+   *     because the other members have sidecars of their own
+   * @param notices receives a line, on any thread, if the state cannot be read or saved
+   */
+  public void protect(ProtectOptions how, boolean localOnly, Consumer<String> notices) {
+    if (how.mode() != Protection.Mode.OFF) {
+      protection = new LeaderProtection(clock, how, members, quiet, localOnly, notices);
+    }
   }
 
   /** The name of the member at the first endpoint; its address while the name is unknown. */
@@ -338,7 +355,9 @@ public final class Watch implements AutoCloseable {
                 findings,
                 AvailabilityFacts.of(evaluation.facts(), members.list(), findings, inspection)));
     history.add(window, report.status());
-    return report;
+    return protection == null
+        ? report
+        : report.withProtection(protection.update(evaluation, report.cluster().id()));
   }
 
   /** A follower that answers, the first endpoint's if possible; else the first endpoint. */
@@ -415,6 +434,9 @@ public final class Watch implements AutoCloseable {
   public void close() {
     if (alone) {
       sharedLimits.close();
+    }
+    if (protection != null) {
+      protection.close();
     }
     inspector.close();
     kubernetes.close();

@@ -5,6 +5,8 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -79,12 +81,14 @@ public final class WatchLine {
   private static List<Change> first(WatchReport report) {
     List<Change> changes = new ArrayList<>(List.of(verdict(report)));
     FindingEvent.between(null, report, null).forEach(event -> changes.add(finding(event)));
+    Protection.between(null, report).forEach(event -> changes.add(protection(event)));
     return changes;
   }
 
   static List<Change> between(WatchReport before, WatchReport after) {
     List<Change> changes = new ArrayList<>();
     FindingEvent.between(before, after, null).forEach(event -> changes.add(finding(event)));
+    Protection.between(before, after).forEach(event -> changes.add(protection(event)));
     leader(before.cluster(), after.cluster(), changes);
     members(before, after, changes);
     unwatched(before, after, changes);
@@ -200,6 +204,18 @@ public final class WatchLine {
               "." + key,
               notable);
     };
+  }
+
+  /** The live screen has its own line for the latest of these. */
+  private static Change protection(ProtectionEvent event) {
+    boolean bad =
+        event.event() == ProtectionEvent.Kind.FAILED
+            || event.event() == ProtectionEvent.Kind.DID_NOT_HELP;
+    return new Change(
+        bad ? WatchStatus.WARNING.name() : INFO,
+        "Protection",
+        " - %s [%s, %s]".formatted(event.text(), event.event().key(), event.reason().key()),
+        false);
   }
 
   private static String sentence(String label, String text) {

@@ -1,0 +1,144 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.canstop.StopHold;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.protect.Decision;
+import io.etcdprobe.core.watch.protect.ProtectionState;
+import io.etcdprobe.core.watch.protect.Protector;
+import io.etcdprobe.core.watch.protect.Situation;
+import io.etcdprobe.core.watch.protect.SituationReader;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.watch.live.polling.QuietPeriod;
+import io.etcdprobe.watch.live.timer.SleepClock;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a {@link Protector} on a live watch. It reads the hold, sends the MoveLeader requests and
+ * saves the state, all in the background. Use it from the thread that judges.
+ */
+final class LeaderProtection implements AutoCloseable {
+
+  private static final long HOLD_INTERVAL_NANOS = Lookback.SECOND;
+
+  private final SleepClock clock;
+  private final ProtectOptions options;
+  private final ClusterMembers members;
+  private final QuietPeriod quiet;
+  private final boolean localOnly;
+  private final Consumer<String> notices;
+  private final BackgroundRequest<Optional<StopHold>> hold;
+
+  /** The limits use the wall clock at the start plus the elapsed time, so no jump ends them. */
+  private final Instant startedAt;
+
+  private final long startNanos;
+  private @Nullable ProtectionFile file;
+  private @Nullable Protector protector;
+  private @Nullable BackgroundRequest<String> move;
+  private String clusterId = "";
+
+  LeaderProtection(
+      SleepClock clock,
+      ProtectOptions options,
+      ClusterMembers members,
+      QuietPeriod quiet,
+      boolean localOnly,
+      Consumer<String> notices) {
+    this.clock = clock;
+    this.options = options;
+    this.members = members;
+    this.quiet = quiet;
+    this.localOnly = localOnly;
+    this.notices = notices;
+    this.hold = new BackgroundRequest<>(clock);
+    this.startedAt = clock.instant();
+    this.startNanos = clock.nanoTime();
+  }
+
+  /**
+   * Decides after an evaluation, and returns the state for its report.
+   *
+   * @param cluster the cluster's ID; empty if it is unknown
+   */
+  Protection update(Evaluation evaluation, String cluster) {
+    long nowNanos = evaluation.facts().window().nowNanos();
+    Instant now = startedAt.plusNanos(nowNanos - startNanos);
+    Protector current = protector(cluster, now);
+    if (current == null) {
+      return new Protector(options.mode(), ProtectionState.EMPTY).report();
+    }
+    ReadResult<String> result = move == null ? null : move.latest();
+    if (result != null) {
+      move = null;
+      ReadError error = result.error();
+      current.finished(now, error == null ? null : error.textWithout("http"));
+    }
+    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos));
+    current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
+    if (current.attentive()) {
+      quiet.hurry();
+    }
+    MemberSource reader = members.anySource();
+    if (reader != null && (current.attentive() || !current.state().recovering().isEmpty())) {
+      hold.refresh(HOLD_INTERVAL_NANOS, HOLD_INTERVAL_NANOS, reader::hold);
+    }
+    if (file != null) {
+      file.save(current.state(), now);
+    }
+    return current.report();
+  }
+
+  /** Returns null until the cluster is known and its saved state has been read. */
+  private @Nullable Protector protector(String cluster, Instant now) {
+    if (!cluster.isEmpty() && !cluster.equals(clusterId)) {
+      close();
+      clusterId = cluster;
+      move = null;
+      boolean acts = options.mode() == Protection.Mode.ON;
+      file = acts ? new ProtectionFile(options.stateDirectory(), cluster, now, notices) : null;
+      protector = acts ? null : new Protector(options.mode(), ProtectionState.EMPTY);
+    }
+    ProtectionState saved = file == null ? null : file.loaded();
+    if (protector == null && saved != null) {
+      protector = new Protector(options.mode(), saved);
+    }
+    return protector;
+  }
+
+  private Situation.Hold hold(long now) {
+    ReadResult<Optional<StopHold>> read = hold.latest();
+    if (read == null || now - read.endNanos() > Thresholds.SETTLING_NANOS) {
+      return Situation.Hold.PENDING;
+    }
+    Optional<StopHold> held = read.answer();
+    return held == null
+        ? Situation.Hold.UNREADABLE
+        : held.isPresent() ? Situation.Hold.ACTIVE : Situation.Hold.NONE;
+  }
+
+  private void request(Decision decision) {
+    MemberSource leader = members.source(decision.member().id());
+    String target = Objects.requireNonNull(decision.target()).id();
+    move = new BackgroundRequest<>(clock);
+    move.refresh(0, 0, () -> leader.moveLeader(target));
+  }
+
+  @Override
+  public void close() {
+    hold.cancel();
+    if (move != null) {
+      move.cancel();
+    }
+    if (file != null) {
+      file.close();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.etcdprobe.watch.live.loop;
+
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.watch.protect.ProtectionState;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link ProtectionState} of one cluster in a file. The file may be on the disk that
+ * hangs, so another thread reads and writes it. Nothing waits for a write, because old state only
+ * makes the limits stricter. Use it from one thread.
+ */
+final class ProtectionFile implements AutoCloseable {
+
+  /** A finding changes the state every second, which is not worth a write to a sick disk. */
+  private static final Duration ROUTINE = Duration.ofSeconds(30);
+
+  private static final Duration CLOSING = Duration.ofMillis(300);
+
+  private final Path file;
+  private final Consumer<String> notices;
+  private Thread worker;
+  private volatile @Nullable ProtectionState loaded;
+  private volatile boolean failing;
+  private ProtectionState latest = ProtectionState.EMPTY;
+  private ProtectionState written = ProtectionState.EMPTY;
+  private Instant writtenAt = Instant.MIN;
+
+  /**
+   * Starts to read the file.
+   *
+   * @param notices receives a line, on any thread, if the file cannot be read or written
+   */
+  ProtectionFile(Path directory, String clusterId, Instant now, Consumer<String> notices) {
+    this.file = directory.resolve("protect-" + clusterId + ".json");
+    this.notices = notices;
+    this.worker = start(() -> loaded = read(file, now, notices));
+  }
+
+  private static ProtectionState read(Path file, Instant now, Consumer<String> notices) {
+    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+      ProtectionState state = Json.mapper().readValue(in, ProtectionState.class);
+      if (state == null) {
+        throw new IOException("no state");
+      }
+      return state;
+    } catch (NoSuchFileException first) {
+      return ProtectionState.EMPTY;
+    } catch (IOException unreadable) {
+      notices.accept(file + " is unreadable, so earlier moves are unknown. Standing down for 10m.");
+      return ProtectionState.EMPTY.standingDown(now);
+    }
+  }
+
+  /** Returns the state of the previous run; null while it is being read. */
+  @Nullable ProtectionState loaded() {
+    return loaded;
+  }
+
+  /** Starts to write the state if it has changed, unless a write is still in progress. */
+  void save(ProtectionState state, Instant now) {
+    latest = state;
+    boolean urgent =
+        state.term() != written.term()
+            || !Objects.equals(state.standingDownUntil(), written.standingDownUntil())
+            || !state.recovering().keySet().equals(written.recovering().keySet());
+    boolean due = (failing || !state.equals(written)) && now.isAfter(writtenAt.plus(ROUTINE));
+    if ((urgent || due) && !worker.isAlive()) {
+      written = state;
+      writtenAt = now;
+      worker = start(() -> write(state));
+    }
+  }
+
+  private void write(ProtectionState state) {
+    try {
+      Path fresh = Files.createTempFile(file.toAbsolutePath().getParent(), "protect-", ".new");
+      try {
+        Files.write(fresh, Json.mapper().writeValueAsBytes(state));
+        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      } finally {
+        Files.deleteIfExists(fresh);
+      }
+      failing = false;
+    } catch (IOException refused) {
+      if (!failing) {
+        notices.accept("cannot write " + file + ", so the limits may not survive a restart.");
+      }
+      failing = true;
+    }
+  }
+
+  private static Thread start(Runnable task) {
+    return Thread.ofPlatform().daemon().name("protection-state").start(task);
+  }
+
+  /** Writes the latest state, and waits a moment for that. */
+  @Override
+  public void close() {
+    try {
+      if (worker.join(CLOSING) && !latest.equals(written)) {
+        ProtectionState last = latest;
+        start(() -> write(last)).join(CLOSING.toMillis());
+      }
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,251 @@
+package io.etcdprobe.core.watch.protect;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.ProtectionEvent.Reason;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.protect.Situation.Delays;
+import io.etcdprobe.core.watch.protect.Situation.Member;
+import io.etcdprobe.core.watch.protect.Situation.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether to move the leadership. It is a pure function of a {@link Situation} and a {@link
+ * ProtectionState}. Like TiKV's evict-slow-store scheduler, it acts on one slow member only, and
+ * keeps the leadership off that member for a recovery period. See {@code docs/protect.md}.
+ */
+public final class ProtectionPolicy {
+
+  /** The minimum time between moves. It is longer than the 20s in which findings see a stall. */
+  static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
+
+  /** No move is made after this many leader changes of any kind in {@link #BUDGET_PERIOD}. */
+  static final int BUDGET = 12;
+
+  static final Duration BUDGET_PERIOD = Duration.ofHours(1);
+
+  /** How long a member stays suspect after its last finding, and how long to stand down. */
+  static final Duration RECOVERY = Duration.ofMinutes(10);
+
+  /** A new leader is left alone for this long, so that the readings are from its term. */
+  static final Duration SETTLED = Duration.ofSeconds(1);
+
+  private final Situation situation;
+  private final ProtectionState state;
+  private final Member leader;
+
+  /** The leader's confirmed problem; null if it is only in its recovery period. */
+  private final @Nullable Problem problem;
+
+  private ProtectionPolicy(Situation situation, ProtectionState state, Member leader) {
+    this.situation = situation;
+    this.state = state;
+    this.leader = leader;
+    this.problem = confirmed(leader);
+  }
+
+  /**
+   * Returns a decision for each member that should not lead. At most one of them is a move.
+   *
+   * @param state after this situation
+   * @param local the ID of the only member whose leadership this process may move, which is empty
+   *     while it is unknown; null for any member
+   */
+  static List<Decision> decide(Situation situation, ProtectionState state, @Nullable String local) {
+    List<Decision> decisions = new ArrayList<>();
+    for (Member member : situation.members()) {
+      Problem problem = confirmed(member);
+      if (member.id().equals(situation.leader())) {
+        if ((problem != null || state.reelected(member.id())) && settled(situation, state)) {
+          new ProtectionPolicy(situation, state, member).decide(local).ifPresent(decisions::add);
+        }
+      } else if (problem != null && situation.leader() != null) {
+        String obstacle = "it is not the leader, so a move cannot help";
+        decisions.add(new Decision(Reason.FOLLOWER, member, null, text(problem), obstacle));
+      }
+    }
+    return decisions;
+  }
+
+  private static boolean settled(Situation situation, ProtectionState state) {
+    return state.changes().isEmpty()
+        || !state.changes().getLast().plus(SETTLED).isAfter(situation.now());
+  }
+
+  /** Returns no decision while the only thing missing is the first read of the hold. */
+  private Optional<Decision> decide(@Nullable String local) {
+    if (situation.voters() == 0) {
+      return stay(Reason.INCOMPLETE, "the member list is unknown");
+    }
+    if (situation.voters() < 3) {
+      return stay(
+          Reason.SMALL_CLUSTER,
+          (situation.voters() == 1 ? "it is the only voter" : "two voters both confirm every write")
+              + (situation.members().stream().anyMatch(Member::learner)
+                  ? ", and a learner cannot lead"
+                  : ""));
+    }
+    if (local != null && !local.equals(leader.id())) {
+      return stay(Reason.OTHER_SIDECAR, "only the sidecar on the leader's node acts");
+    }
+    if (situation.probeLate()) {
+      return stay(Reason.PROBE_LATE, "etcd-probe itself was late, so its readings are unreliable");
+    }
+    if (leader.problem() != null && leader.problem().hanging()) {
+      return stay(Reason.LEADER_HANGS, "a leader that hangs cannot hand over");
+    }
+    return limit().or(this::move);
+  }
+
+  private Optional<Decision> limit() {
+    Instant until = state.standingDownUntil();
+    if (until != null) {
+      return stay(
+          Reason.STANDING_DOWN,
+          "protection stands down until " + FigureText.time(until) + " after an unsuccessful move");
+    }
+    if (state.budgetLeft() <= 0) {
+      return stay(Reason.BUDGET, "the leader has changed " + BUDGET + " times in the last hour");
+    }
+    // The change that gave a recovering member the leadership does not delay its correction.
+    int index = state.changes().size() - (state.reelected(leader.id()) ? 2 : 1);
+    if (index >= 0 && state.changes().get(index).plus(MIN_INTERVAL).isAfter(situation.now())) {
+      return stay(
+          Reason.TOO_SOON, "the leader changed less than " + MIN_INTERVAL.toSeconds() + "s ago");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Decision> move() {
+    List<Member> others = situation.votersExcept(leader);
+    List<Member> healthy = others.stream().filter(other -> objection(other) == null).toList();
+    if (healthy.size() < situation.quorum()) {
+      return withoutHealthyQuorum(others);
+    }
+    Member target =
+        healthy.stream()
+            .filter(other -> reachesQuorum(other, healthy))
+            .min(Comparator.comparingLong(other -> delays(other).meanFsyncNanos()))
+            .orElse(null);
+    if (target == null) {
+      return healthy.stream().anyMatch(other -> !other.unheard().isEmpty())
+          ? stay(Reason.NO_TARGET, "the healthy members cannot reach each other")
+          : stay(Reason.INCOMPLETE, "the links between the healthy members are not verified");
+    }
+    return switch (situation.hold()) {
+      case PENDING -> Optional.empty();
+      case ACTIVE -> stay(Reason.HOLD, "a can-stop --hold is active");
+      case UNREADABLE -> stay(Reason.INCOMPLETE, "the key etcd-probe/hold could not be read");
+      case NONE ->
+          Optional.of(
+              new Decision(
+                  problem == null || state.reelected(leader.id())
+                      ? Reason.REELECTED
+                      : problem.reason(),
+                  leader,
+                  target,
+                  text(),
+                  ""));
+    };
+  }
+
+  /** Without a quorum of healthy members, writes would still wait for a sick one after a move. */
+  private Optional<Decision> withoutHealthyQuorum(List<Member> others) {
+    long ruledOut = others.stream().filter(this::ruledOut).count();
+    String objections =
+        others.stream()
+            .filter(other -> objection(other) != null)
+            .map(other -> other.name() + " " + objection(other))
+            .collect(Collectors.joining(", "));
+    return stay(
+        situation.voters() - 1 - ruledOut < situation.quorum()
+            ? Reason.NO_TARGET
+            : Reason.INCOMPLETE,
+        "no healthy quorum is proven without it: "
+            + (objections.isEmpty() ? "not all voters are watched" : objections));
+  }
+
+  private boolean ruledOut(Member other) {
+    return objection(other) != null && (other.obstacle() != null || other.delays() != null);
+  }
+
+  /** Returns why a voter does not count as healthy; null if it does. */
+  private @Nullable String objection(Member other) {
+    if (other.obstacle() != null) {
+      return other.obstacle();
+    } else if (state.recovering().containsKey(other.id())) {
+      return "is in its recovery period";
+    } else if (other.delays() == null) {
+      return "has no recent disk metrics";
+    } else if (other.problem() != null || (problem != null && !clearlyBetter(other, problem))) {
+      return "is not clearly faster";
+    }
+    return null;
+  }
+
+  /** The count of links does not say which they are, so each other member may be one of them. */
+  private boolean reachesQuorum(Member target, List<Member> healthy) {
+    long useless =
+        situation.members().stream()
+            .filter(other -> !healthy.contains(other) && !target.unheard().contains(other.id()))
+            .count();
+    long unwatched = situation.voters() - 1 - situation.votersExcept(leader).size();
+    return target.heard() != null
+        && !target.unheard().contains(leader.id())
+        && 1 + target.heard() - useless - unwatched >= situation.quorum();
+  }
+
+  /** Returns whether a member has a confirmed problem that a quorum of the others is free of. */
+  static boolean sickAlone(Member member, Situation situation) {
+    Problem problem = confirmed(member);
+    return problem != null
+        && !situation.probeLate()
+        && situation.voters() > 0
+        && situation.votersExcept(member).stream()
+                .filter(other -> clearlyBetter(other, problem))
+                .count()
+            >= situation.quorum();
+  }
+
+  private static boolean clearlyBetter(Member other, Problem problem) {
+    Delays delays = other.delays();
+    return delays != null
+        && delays.of(problem.symptom()) * Thresholds.OUTLIER_FACTOR <= problem.nanos();
+  }
+
+  private static Delays delays(Member healthy) {
+    return Objects.requireNonNull(healthy.delays());
+  }
+
+  private static @Nullable Problem confirmed(Member member) {
+    Problem problem = member.problem();
+    return problem != null && problem.confirmed() ? problem : null;
+  }
+
+  private Optional<Decision> stay(Reason reason, String obstacle) {
+    return Optional.of(new Decision(reason, leader, null, text(), obstacle));
+  }
+
+  private String text() {
+    return problem == null || state.reelected(leader.id())
+        ? "got the leadership during its recovery period"
+        : text(problem);
+  }
+
+  private static String text(Problem problem) {
+    String time = FigureText.nanos(problem.nanos());
+    return switch (problem.symptom()) {
+      case SLOW_FSYNC -> "has a slow disk (fsync takes " + time + ")";
+      case LATENESS -> "is short of CPU (responses are " + time + " late)";
+      case STALL ->
+          (problem.reason() == Reason.CPU ? "was paused for " : "had a disk stall of ") + time;
+    };
+  }
+}

@@ -1,0 +1,123 @@
+package io.etcdprobe.core.watch.protect;
+
+import io.etcdprobe.core.watch.protect.Situation.Member;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What protection remembers, also across restarts.
+ *
+ * <p>The limits count Raft terms, because every move starts a new term and every member knows the
+ * term. So all sidecars count the same changes without talking to each other. A change that a
+ * sidecar missed counts from the moment when it notices, so old state only makes it stricter.
+ *
+ * @param term the term of the latest leader that was seen; 0 before the first
+ * @param changes when the leader changes of the last hour were seen, oldest first
+ * @param recovering the members in their recovery period, by ID
+ * @param standingDownUntil null unless a recent move failed or did not help
+ */
+public record ProtectionState(
+    long term,
+    List<Instant> changes,
+    Map<String, Recovery> recovering,
+    @Nullable Instant standingDownUntil) {
+
+  /** The state before anything was seen. */
+  public static final ProtectionState EMPTY = new ProtectionState(0, List.of(), Map.of(), null);
+
+  /**
+   * The time in which a member should not lead.
+   *
+   * @param since when its problem was confirmed
+   * @param lastSeen when it last had a disk or CPU finding
+   */
+  public record Recovery(Instant since, Instant lastSeen) {}
+
+  /** Copies the collections. */
+  public ProtectionState {
+    changes = List.copyOf(changes);
+    recovering = Map.copyOf(recovering);
+  }
+
+  /**
+   * Returns the state after a situation.
+   *
+   * @param blind how long ago a leader was last seen; null if not since the process started
+   */
+  ProtectionState after(Situation situation, @Nullable Duration blind) {
+    Instant now = situation.now();
+    List<Instant> recent = new ArrayList<>();
+    for (Instant change : changes) {
+      if (change.plus(ProtectionPolicy.BUDGET_PERIOD).isAfter(now)) {
+        recent.add(notAfter(change, now));
+      }
+    }
+    boolean led = situation.leader() != null;
+    if (led && term != 0 && situation.term() != term) {
+      recent.addAll(Collections.nCopies(changesUpTo(situation.term(), blind), now));
+    }
+    Instant until =
+        standingDownUntil == null || !standingDownUntil.isAfter(now)
+            ? null
+            : notAfter(standingDownUntil, now.plus(ProtectionPolicy.RECOVERY));
+    return new ProtectionState(
+        led ? situation.term() : term,
+        recent.subList(Math.max(0, recent.size() - ProtectionPolicy.BUDGET), recent.size()),
+        recoveringAfter(situation),
+        until);
+  }
+
+  /**
+   * Without pre-vote, a member that was cut off raises the term by dozens in one election. Only a
+   * leader that has settled is moved, which limits the moves that such a jump can hide.
+   */
+  private int changesUpTo(long newTerm, @Nullable Duration blind) {
+    long possible = blind == null ? Long.MAX_VALUE : 1 + blind.dividedBy(ProtectionPolicy.SETTLED);
+    return Math.clamp(Math.min(newTerm - term, possible), 1, ProtectionPolicy.BUDGET);
+  }
+
+  private Map<String, Recovery> recoveringAfter(Situation situation) {
+    Instant now = situation.now();
+    Map<String, Recovery> next = new HashMap<>();
+    recovering.forEach((id, period) -> {
+      if (period.lastSeen.plus(ProtectionPolicy.RECOVERY).isAfter(now)) {
+        next.put(id, new Recovery(notAfter(period.since, now), notAfter(period.lastSeen, now)));
+      }
+    });
+    for (Member member : situation.members()) {
+      Recovery period = next.get(member.id());
+      if (period != null && member.problem() != null) {
+        next.put(member.id(), new Recovery(period.since, now));
+      } else if (ProtectionPolicy.sickAlone(member, situation)) {
+        next.put(member.id(), new Recovery(now, now));
+      }
+    }
+    return next;
+  }
+
+  /** Saved times lie in the future if the clock was set back between two runs. */
+  private static Instant notAfter(Instant time, Instant latest) {
+    return time.isAfter(latest) ? latest : time;
+  }
+
+  /** Returns the same state, standing down for a recovery period from this time on. */
+  public ProtectionState standingDown(Instant now) {
+    return new ProtectionState(term, changes, recovering, now.plus(ProtectionPolicy.RECOVERY));
+  }
+
+  /** Returns whether the leader got the leadership during its recovery period. */
+  boolean reelected(String leader) {
+    Recovery period = recovering.get(leader);
+    return period != null && !changes.isEmpty() && changes.getLast().isAfter(period.since);
+  }
+
+  int budgetLeft() {
+    return ProtectionPolicy.BUDGET - changes.size();
+  }
+}

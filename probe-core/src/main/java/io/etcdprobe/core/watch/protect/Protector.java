@@ -1,0 +1,285 @@
+package io.etcdprobe.core.watch.protect;
+
+import io.etcdprobe.core.common.latency.FigureText;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.Protection.Mode;
+import io.etcdprobe.core.finding.ProtectionEvent;
+import io.etcdprobe.core.finding.ProtectionEvent.Kind;
+import io.etcdprobe.core.finding.ProtectionEvent.Reason;
+import io.etcdprobe.core.watch.protect.Situation.Member;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the {@link ProtectionPolicy} to a sequence of situations. It turns decisions into events
+ * and checks whether a move helped. The caller sends the requests. Not thread-safe.
+ */
+public final class Protector {
+
+  /** The test writes of the last five of these seconds show whether a move helped. */
+  private static final Duration REVIEW_AFTER = Duration.ofSeconds(10);
+
+  /** Writes that take less than half of etcd's default heartbeat interval need no help. */
+  private static final long FAST_NANOS = 50_000_000;
+
+  /** A move away from a slow leader must bring the write latency down to this share. */
+  private static final double IMPROVED = 0.75;
+
+  private static final int KEPT_EVENTS = 5;
+
+  /** A member that should not lead, and the median write while it did; null if not measured. */
+  private record Case(Reason reason, Member member, @Nullable Long beforeNanos) {}
+
+  /** A case whose member lost the leadership at this time. */
+  private record Review(Case of, String successor, Instant since, boolean requested) {}
+
+  /** A decision that was reported. It is not reported again while the problem and term last. */
+  private record Reported(String member, Reason reason) {}
+
+  private final Mode mode;
+  private final Set<Reported> reported = new HashSet<>();
+  private final Map<String, Long> counts = new HashMap<>();
+  private final List<ProtectionEvent> events = new ArrayList<>();
+  private ProtectionState state;
+  private List<Member> members = List.of();
+  private @Nullable Instant leaderSeen;
+
+  /** The case of the present leader, if it has one. */
+  private @Nullable Case open;
+
+  /** The move whose request has not returned yet. */
+  private @Nullable Decision moving;
+
+  /** The case of the requested move, until the leader changes or the request fails. */
+  private @Nullable Case requested;
+
+  private @Nullable Review review;
+
+  /**
+   * @param mode on or dry-run
+   * @param state that of the previous run, or {@link ProtectionState#EMPTY}
+   */
+  public Protector(Mode mode, ProtectionState state) {
+    this.mode = mode;
+    this.state = state;
+  }
+
+  /**
+   * Takes the next situation, and returns the move to request, if any. The caller must report its
+   * result to {@link #finished}. A dry run never returns one.
+   *
+   * @param local the ID of the only member whose leadership this process may move, which is empty
+   *     while it is unknown; null for any member
+   */
+  public Optional<Decision> update(Situation situation, @Nullable String local) {
+    Instant now = situation.now();
+    long termBefore = state.term();
+    state = state.after(situation, leaderSeen == null ? null : Duration.between(leaderSeen, now));
+    members = situation.members();
+    leaderSeen = situation.leader() == null ? leaderSeen : now;
+    if (state.term() != termBefore) {
+      leaderChanged(situation);
+    }
+    reviewMove(situation);
+    reported.removeIf(said -> !troubled(said.member, situation));
+    // After a successful request, the readings show the old leader for a moment.
+    if (moving != null || requested != null) {
+      return Optional.empty();
+    }
+    situation.member(situation.leader()).ifPresent(leader -> open = caseOf(leader, situation));
+    for (Decision decision : ProtectionPolicy.decide(situation, state, local)) {
+      take(decision, situation);
+    }
+    return Optional.ofNullable(moving);
+  }
+
+  private boolean troubled(String id, Situation situation) {
+    return state.recovering().containsKey(id)
+        || situation.member(id).filter(member -> member.problem() != null).isPresent();
+  }
+
+  private @Nullable Case caseOf(Member leader, Situation situation) {
+    Situation.Problem problem = leader.problem();
+    Reason reason =
+        state.reelected(leader.id()) ? Reason.REELECTED : problem == null ? null : problem.reason();
+    return reason == null
+        ? null
+        : new Case(reason, leader, situation.writeNanosExcept(leader.id()));
+  }
+
+  /** Every sidecar reviews a move, so that the one beside the new leader stands down too. */
+  private void leaderChanged(Situation situation) {
+    reported.removeIf(said -> said.reason != Reason.FOLLOWER);
+    Case left = requested != null ? requested : open;
+    Member successor = situation.member(situation.leader()).orElse(null);
+    if (left != null && successor != null && !successor.id().equals(left.member.id())) {
+      review = new Review(left, successor.name(), situation.now(), requested != null);
+      reported.add(new Reported(left.member.id(), Reason.FOLLOWER));
+    }
+    open = null;
+    requested = null;
+  }
+
+  private void take(Decision decision, Situation situation) {
+    Member member = decision.member();
+    Member target = decision.target();
+    Case current = new Case(decision.reason(), member, situation.writeNanosExcept(member.id()));
+    String subject = member.name() + " " + decision.problem();
+    Instant now = situation.now();
+    if (target != null && mode == Mode.ON) {
+      moving = decision;
+      requested = current;
+      String text = "Moving the leadership to %s, because %s.".formatted(target.name(), subject);
+      add(now, Kind.MOVING, current, target.name(), text + writes(current), null);
+    } else if (reported.add(new Reported(member.id(), decision.reason()))) {
+      String text =
+          target == null
+              ? "%s. Not moving the leadership, because %s.".formatted(subject, decision.obstacle())
+              : "Would move the leadership to %s, because %s.%s"
+                  .formatted(target.name(), subject, writes(current));
+      Kind kind = target == null ? Kind.NOT_MOVING : Kind.WOULD_MOVE;
+      add(now, kind, current, target == null ? null : target.name(), text, null);
+    }
+  }
+
+  private static String writes(Case current) {
+    return current.beforeNanos == null
+        ? ""
+        : " Writes through the other members take " + FigureText.nanos(current.beforeNanos) + ".";
+  }
+
+  /**
+   * Takes the result of the request that {@link #update} returned.
+   *
+   * @param error why it failed, as a phrase; null if it succeeded
+   * @throws IllegalStateException if no request is in progress
+   */
+  public void finished(Instant now, @Nullable String error) {
+    Decision move = moving;
+    if (move == null) {
+      throw new IllegalStateException("no move is in progress");
+    }
+    moving = null;
+    String from = move.member().name();
+    String to = Objects.requireNonNull(move.target()).name();
+    Case made = requested != null ? requested : review != null ? review.of : null;
+    Case current = new Case(move.reason(), move.member(), made == null ? null : made.beforeNanos);
+    if (error == null) {
+      add(
+          now,
+          Kind.MOVED,
+          current,
+          to,
+          "Moved the leadership from %s to %s.".formatted(from, to),
+          null);
+      return;
+    }
+    requested = null;
+    review = null;
+    String text = "Could not move the leadership from %s to %s: %s.".formatted(from, to, error);
+    add(now, Kind.FAILED, current, to, text + standDown(now), null);
+    reported.add(new Reported(move.member().id(), Reason.STANDING_DOWN));
+  }
+
+  private void reviewMove(Situation situation) {
+    Review due = review;
+    Instant now = situation.now();
+    if (due == null || due.since.plus(REVIEW_AFTER).isAfter(now)) {
+      return;
+    }
+    review = null;
+    Long before = due.of.beforeNanos;
+    Long after = situation.writeNanosExcept(due.of.member.id());
+    // An election is not a move, and without test writes there is nothing to compare.
+    if (!(due.requested || situation.planned()) || before == null) {
+      return;
+    }
+    String text =
+        "After the move from %s to %s, %s (%s before)."
+            .formatted(
+                due.of.member.name(),
+                due.successor,
+                after == null ? "no test write succeeds" : "writes take " + FigureText.nanos(after),
+                FigureText.nanos(before));
+    if (after != null && after <= Math.max(FAST_NANOS, acceptable(due.of, before))) {
+      add(now, Kind.HELPED, due.of, due.successor, text, after);
+    } else {
+      text += " The move did not help." + standDown(now);
+      add(now, Kind.DID_NOT_HELP, due.of, due.successor, text, after);
+    }
+  }
+
+  /** A move that prevents the next stall cannot make writes faster. It must not double them. */
+  private static double acceptable(Case reviewed, long beforeNanos) {
+    Situation.Problem problem = reviewed.member.problem();
+    boolean slow = problem != null && problem.symptom() != Situation.Symptom.STALL;
+    return beforeNanos * (slow ? IMPROVED : 2);
+  }
+
+  private String standDown(Instant now) {
+    if (mode != Mode.ON) {
+      return "";
+    }
+    state = state.standingDown(now);
+    return " Protection stands down for " + ProtectionPolicy.RECOVERY.toMinutes() + "m.";
+  }
+
+  private void add(
+      Instant now,
+      Kind kind,
+      Case about,
+      @Nullable String target,
+      String text,
+      @Nullable Long afterNanos) {
+    counts.merge(kind.key(), 1L, Long::sum);
+    long sequence = events.isEmpty() ? 1 : events.getLast().sequence() + 1;
+    events.add(
+        new ProtectionEvent(
+            now,
+            sequence,
+            kind,
+            about.reason,
+            about.member.name(),
+            target,
+            text,
+            about.beforeNanos,
+            afterNanos));
+    if (events.size() > KEPT_EVENTS) {
+      events.removeFirst();
+    }
+  }
+
+  /** Returns whether it needs readings of all members every second to decide or to review. */
+  public boolean attentive() {
+    return open != null || review != null || moving != null;
+  }
+
+  /** Returns what should survive a restart. */
+  public ProtectionState state() {
+    return state;
+  }
+
+  /** Returns the state for a report. */
+  public Protection report() {
+    return new Protection(
+        mode,
+        state.budgetLeft(),
+        state.standingDownUntil(),
+        members.stream()
+            .filter(member -> state.recovering().containsKey(member.id()))
+            .map(Member::name)
+            .sorted()
+            .toList(),
+        counts,
+        events);
+  }
+}

@@ -1,0 +1,120 @@
+package io.etcdprobe.core.watch.protect;
+
+import io.etcdprobe.core.finding.ProtectionEvent.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What protection knows about a cluster at one moment. {@link SituationReader} makes it.
+ *
+ * @param now the time of the evaluation. It must not jump while the process runs
+ * @param leader the ID of the member that reports itself as the leader; null if none does
+ * @param term that leader's Raft term
+ * @param voters the number of voting members; 0 if the member list is unknown
+ * @param members the watched members
+ * @param probeLate whether etcd-probe itself was late in the last seconds
+ * @param planned whether the latest leader change is proven to be a requested move
+ * @param hold whether a {@code can-stop --hold} is active
+ */
+public record Situation(
+    Instant now,
+    @Nullable String leader,
+    long term,
+    int voters,
+    List<Member> members,
+    boolean probeLate,
+    boolean planned,
+    Hold hold) {
+
+  /** The result of reading the hold. */
+  public enum Hold {
+    NONE,
+    ACTIVE,
+    /** There is no recent result yet. */
+    PENDING,
+    /** The latest read failed. */
+    UNREADABLE
+  }
+
+  /**
+   * One watched member.
+   *
+   * @param id lower-case hexadecimal
+   * @param problem its disk or CPU finding; null if it has none
+   * @param delays null without recent metrics that cover at least five seconds
+   * @param obstacle another reason why it should not lead, as a phrase that follows its name; null
+   *     if there is none
+   * @param heard how many peers it certainly hears from; null if that is not known yet
+   * @param unheard the IDs of the peers that it is known not to hear from
+   * @param writesNanos the durations of the test writes through it in the last five seconds
+   */
+  public record Member(
+      String id,
+      String name,
+      boolean learner,
+      @Nullable Problem problem,
+      @Nullable Delays delays,
+      @Nullable String obstacle,
+      @Nullable Integer heard,
+      Set<String> unheard,
+      List<Long> writesNanos) {}
+
+  /** The ways in which a member delays writes. */
+  public enum Symptom {
+    SLOW_FSYNC,
+    STALL,
+    LATENESS
+  }
+
+  /**
+   * A disk or CPU finding.
+   *
+   * @param reason {@link Reason#DISK} or {@link Reason#CPU}
+   * @param nanos the size of the symptom
+   * @param confirmed whether it has lasted five seconds, and either still goes on or was a stall
+   *     long enough to trigger an election
+   * @param hanging whether the member is stuck at this moment
+   */
+  public record Problem(
+      Reason reason, Symptom symptom, long nanos, boolean confirmed, boolean hanging) {}
+
+  /** How much a member has recently shown of each {@link Symptom}. */
+  public record Delays(long meanFsyncNanos, long longestStallNanos, long latenessNanos) {
+
+    long of(Symptom symptom) {
+      return switch (symptom) {
+        case SLOW_FSYNC -> meanFsyncNanos;
+        case STALL -> longestStallNanos;
+        case LATENESS -> latenessNanos;
+      };
+    }
+  }
+
+  /** Returns the member with this ID, if it is watched. */
+  public Optional<Member> member(@Nullable String id) {
+    return members.stream().filter(member -> member.id.equals(id)).findFirst();
+  }
+
+  int quorum() {
+    return voters / 2 + 1;
+  }
+
+  List<Member> votersExcept(Member member) {
+    return members.stream().filter(other -> !other.learner && !other.id.equals(member.id)).toList();
+  }
+
+  /** Returns the median test write through the other voters in nanoseconds; null without any. */
+  @Nullable Long writeNanosExcept(String id) {
+    long[] writes =
+        members.stream()
+            .filter(other -> !other.learner && !other.id.equals(id))
+            .flatMap(other -> other.writesNanos.stream())
+            .mapToLong(Long::longValue)
+            .sorted()
+            .toArray();
+    return writes.length == 0 ? null : writes[writes.length / 2];
+  }
+}

@@ -1,0 +1,257 @@
+package io.etcdprobe.core.watch.protect;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProtectionEvent.Reason;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Divergence;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LinkHeartbeats;
+import io.etcdprobe.core.watch.fact.MemberFacts;
+import io.etcdprobe.core.watch.fact.Pause;
+import io.etcdprobe.core.watch.fact.WalHang;
+import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.member.Buckets;
+import io.etcdprobe.core.watch.member.EtcdMetric;
+import io.etcdprobe.core.watch.member.MetricsReading;
+import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.core.watch.member.ReadResult;
+import io.etcdprobe.core.watch.protect.Situation.Delays;
+import io.etcdprobe.core.watch.protect.Situation.Member;
+import io.etcdprobe.core.watch.protect.Situation.Problem;
+import io.etcdprobe.core.watch.protect.Situation.Symptom;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reduces an evaluation of the watch to the {@link Situation} that protection decides on. */
+public final class SituationReader {
+
+  private static final Set<Cause> PROBLEMS =
+      EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
+
+  /** These affect the cluster alike whichever member leads. */
+  private static final Set<Cause> IRRELEVANT = EnumSet.of(Cause.QUOTA, Cause.FRAGMENTATION);
+
+  private final Facts facts;
+  private final ClusterWindow cluster;
+  private final List<Finding> findings;
+  private final long now;
+
+  private SituationReader(Evaluation evaluation) {
+    facts = evaluation.facts();
+    cluster = facts.window();
+    findings =
+        evaluation.findings().stream().filter(found -> found.severity() != Severity.INFO).toList();
+    now = cluster.nowNanos();
+  }
+
+  /**
+   * Returns the situation after an evaluation.
+   *
+   * @param time the time of the evaluation, from a clock that does not jump
+   */
+  public static Situation read(Evaluation evaluation, Instant time, Situation.Hold hold) {
+    return new SituationReader(evaluation).situation(time, hold);
+  }
+
+  private Situation situation(Instant time, Situation.Hold hold) {
+    MemberWindow leader = cluster.leader().filter(member -> !member.id().isEmpty()).orElse(null);
+    RaftReading raft = leader == null ? null : Lookback.last(leader.raft());
+    long lateNanos = cluster.otherwise().timing().lateHeartbeatNanos();
+    List<Long> changes = cluster.leaderChangesNanos();
+    return new Situation(
+        time,
+        // Without the term, leader changes cannot be counted.
+        leader == null || raft == null || raft.term() == 0 ? null : leader.id(),
+        raft == null ? 0 : raft.term(),
+        cluster.membership().known() ? cluster.voters() : 0,
+        facts.members().stream()
+            .filter(member -> !member.member().id().isEmpty())
+            .map(this::member)
+            .toList(),
+        facts.probe().delays().stream()
+            .anyMatch(delay ->
+                delay.nanos() >= lateNanos && now - delay.endNanos() <= Thresholds.FRESH_NANOS),
+        !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
+        hold);
+  }
+
+  private Member member(MemberFacts state) {
+    MemberWindow member = state.member();
+    Set<String> unheard =
+        cluster.members().stream()
+            .filter(peer -> !peer.is(member))
+            .map(MemberWindow::id)
+            .filter(
+                id -> LinkHeartbeats.disconnected(member, id) || LinkHeartbeats.silent(state, id))
+            .collect(Collectors.toSet());
+    int peers = cluster.voters() + cluster.membership().learners() - 1;
+    LinkHeartbeats links = LinkHeartbeats.of(member, peers - unheard.size());
+    Delays delays = delays(state);
+    return new Member(
+        member.id(),
+        member.name(),
+        member.learner(),
+        problem(state),
+        delays,
+        obstacle(state, delays),
+        links == null ? null : links.atLeast(),
+        unheard,
+        writes(member));
+  }
+
+  private Stream<Finding> findingsOf(MemberWindow member) {
+    return findings.stream().filter(found -> found.member().equals(member.name()));
+  }
+
+  /** Findings stay open after their cause has gone, so the readings decide what still goes on. */
+  private @Nullable Problem problem(MemberFacts state) {
+    MemberWindow member = state.member();
+    Finding finding =
+        findingsOf(member)
+            .filter(found -> PROBLEMS.contains(found.cause()))
+            .min(Comparator.comparing(Finding::since))
+            .orElse(null);
+    if (finding == null) {
+      return null;
+    }
+    boolean cpu = finding.cause() == Cause.CPU_STARVED;
+    Reason reason = cpu ? Reason.CPU : Reason.DISK;
+    boolean lasted =
+        !state.starting() && now - cluster.nanosAt(finding.since()) >= Thresholds.SUSTAINED_NANOS;
+    long hangNanos =
+        Math.max(WalHang.nanos(state, cluster), Lookback.unanswered(member.raft(), now));
+    boolean hanging = hangNanos > 0;
+    if (cpu && state.lateness().always()) {
+      return new Problem(reason, Symptom.LATENESS, state.lateness().medianNanos(), lasted, hanging);
+    }
+    Buckets latest = cpu ? null : fsyncs(member, Thresholds.SETTLING_NANOS);
+    if (latest != null
+        && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1
+        && latest.mean() >= Thresholds.SLOW_FSYNC_MEAN_SECONDS) {
+      return new Problem(reason, Symptom.SLOW_FSYNC, nanos(latest.mean()), lasted, hanging);
+    }
+    long stall = Math.max(hangNanos, longestStall(state));
+    boolean risky = stall >= cluster.timing(member).leadershipAtRiskNanos();
+    return new Problem(reason, Symptom.STALL, stall, lasted && risky, hanging);
+  }
+
+  private @Nullable Delays delays(MemberFacts state) {
+    Buckets recent = fsyncs(state.member(), Thresholds.WINDOW_NANOS);
+    Buckets longer = fsyncs(state.member(), Thresholds.EVENT_WINDOW_NANOS);
+    if (recent == null || longer == null || recent.count() == 0) {
+      return null;
+    }
+    return new Delays(
+        nanos(recent.mean()),
+        Math.max(longestStall(state), nanos(longer.slowestOver())),
+        state.lateness().medianNanos());
+  }
+
+  private long longestStall(MemberFacts state) {
+    return state.recentPauses(now).stream()
+        .mapToLong(Pause::aboutNanos)
+        .reduce(nanos(state.longestFsyncSeconds()), Math::max);
+  }
+
+  /**
+   * Returns a member's fdatasyncs since its latest reading of at least this age. A sidecar reads
+   * other members rarely while all is quiet, so the period can be longer. After a start it can be
+   * as short as five seconds. Returns null without such readings, or without a recent one.
+   */
+  private @Nullable Buckets fsyncs(MemberWindow member, long ageNanos) {
+    MetricsReading last = Lookback.fresh(member.metrics(), now);
+    if (last == null) {
+      return null;
+    }
+    MetricsReading first = null;
+    for (ReadResult<MetricsReading> result : member.metrics().reversed()) {
+      MetricsReading reading = result.answer();
+      long age = now - result.endNanos();
+      if (reading != null
+          && reading.sameProcess(last)
+          && age >= Math.min(ageNanos, Thresholds.SUSTAINED_NANOS)) {
+        first = reading;
+        if (age >= ageNanos) {
+          break;
+        }
+      }
+    }
+    return first == null ? null : last.histogramGrowth(EtcdMetric.WAL_FSYNC, first);
+  }
+
+  private @Nullable String obstacle(MemberFacts state, @Nullable Delays delays) {
+    MemberWindow member = state.member();
+    Finding finding =
+        findingsOf(member)
+            .filter(found -> !found.cause().permanent() && !IRRELEVANT.contains(found.cause()))
+            .findFirst()
+            .orElse(null);
+    RaftReading raft = Lookback.fresh(member.raft(), now);
+    if (finding != null) {
+      return "has a finding (" + finding.cause().text() + ")";
+    } else if (raft == null) {
+      return "is not responding";
+    } else if (state.starting()) {
+      return "has just started";
+    } else if (state.defragmentations().stream().anyMatch(Defragmentation::underWay)) {
+      return "is defragmenting";
+    } else if (state.loadingSnapshot() || !raft.hasLeader() || raft.applied() < committed(member)) {
+      return "is not caught up";
+    } else if (!Divergence.of(member, cluster).isEmpty()) {
+      return "has different data than another member";
+    } else if (state.unsafe()) {
+      return "does not sync its WAL";
+    } else if (delays != null && isSlow(delays, member)) {
+      return "is slow too";
+    }
+    return null;
+  }
+
+  /** A follower responds only between two fdatasyncs, so half the election timeout is too long. */
+  private boolean isSlow(Delays delays, MemberWindow member) {
+    return delays.meanFsyncNanos() > nanos(WalSyncs.SLOW_SECONDS)
+        || delays.longestStallNanos() >= cluster.timing(member).election().toNanos() / 2;
+  }
+
+  /** Returns the index that was committed a few seconds before a member's latest reading. */
+  private long committed(MemberWindow member) {
+    long before = member.raft().getLast().startNanos() - Thresholds.SETTLING_NANOS;
+    long index = 0;
+    for (MemberWindow other : cluster.members()) {
+      for (ReadResult<RaftReading> result : other.raft().reversed()) {
+        RaftReading raft = result.answer();
+        if (raft != null && result.endNanos() - before <= 0) {
+          index = Math.max(index, raft.commit());
+          break;
+        }
+      }
+    }
+    return index;
+  }
+
+  /** A write that timed out counts with the time that it waited. */
+  private List<Long> writes(MemberWindow member) {
+    return Lookback.within(member.canary().puts(), now, Thresholds.FRESH_NANOS).stream()
+        .filter(put -> put.error() == null || put.error().kind() == ReadError.Kind.TIMEOUT)
+        .map(ReadResult::nanos)
+        .toList();
+  }
+
+  private static long nanos(double seconds) {
+    return Math.round(seconds * 1e9);
+  }
+}
