@@ -339,6 +339,23 @@ spec:
               explains.
             runbook: docs/runbook.md#etcdprobeleaderflaps
             runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeleaderflaps'
+        - alert: EtcdProbeProtectionSuspended
+          # One sidecar is enough, because only the one that asked for a move knows that it failed. A dry run never alerts.
+          expr: >-
+            count by (job, namespace, cluster) (
+            (etcd_probe_protection_standing_down == 1 or etcd_probe_protection_budget_left == 0)
+            and on (job, namespace, cluster, instance) etcd_probe_protection_mode{mode="on"} == 1)
+          for: 0s
+          labels:
+            severity: warning
+          annotations:
+            summary: >-
+              {{ or $labels.cluster $labels.job }}: leader protection is suspended.
+            description: >-
+              {{ $value }} sidecar(s) will not move the leadership, because a move failed or did not help, or because the
+              hourly budget of leader changes is used up. Their status pages have the reason.
+            runbook: docs/runbook.md#etcdprobeprotectionsuspended
+            runbook_url: '{{ with query "etcd_runbook_info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeprotectionsuspended'
         - alert: EtcdProbeWritesStalled
           # The metric covers a minute, so a stall between two scrapes is not missed.
           expr: max by (job, namespace, cluster) (etcd_probe_cluster_longest_commit_stall_seconds) >= 5

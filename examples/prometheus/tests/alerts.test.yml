@@ -369,6 +369,42 @@ tests:
               runbook: "docs/runbook.md#etcdprobenoleader"
               runbook_url: "docs/runbook.md#etcdprobenoleader"
               summary: "control-plane-probe: no leader."
+  # One sidecar stands down. Later all three have used up the budget, and one stands down too. The last is a dry run.
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_probe_protection_mode{job="control-plane-probe", instance="m1:9579", mode="on"}', values: '1x4'}
+      - {series: 'etcd_probe_protection_standing_down{job="control-plane-probe", instance="m1:9579"}', values: '0 1 0 1 0'}
+      - {series: 'etcd_probe_protection_budget_left{job="control-plane-probe", instance="m1:9579"}', values: '12 11 1 0 1'}
+      - {series: 'etcd_probe_protection_mode{job="control-plane-probe", instance="m2:9579", mode="on"}', values: '1x4'}
+      - {series: 'etcd_probe_protection_standing_down{job="control-plane-probe", instance="m2:9579"}', values: '0x4'}
+      - {series: 'etcd_probe_protection_budget_left{job="control-plane-probe", instance="m2:9579"}', values: '12 11 1 0 1'}
+      - {series: 'etcd_probe_protection_mode{job="control-plane-probe", instance="m3:9579", mode="on"}', values: '1x4'}
+      - {series: 'etcd_probe_protection_standing_down{job="control-plane-probe", instance="m3:9579"}', values: '0x4'}
+      - {series: 'etcd_probe_protection_budget_left{job="control-plane-probe", instance="m3:9579"}', values: '12 11 1 0 1'}
+      - {series: 'etcd_probe_protection_mode{job="control-plane-probe", instance="dry:9579", mode="on"}', values: '0x4'}
+      - {series: 'etcd_probe_protection_budget_left{job="control-plane-probe", instance="dry:9579"}', values: '0x4'}
+    alert_rule_test:
+      - {alertname: EtcdProbeProtectionSuspended, eval_time: 0m, exp_alerts: []}
+      - alertname: EtcdProbeProtectionSuspended
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: "control-plane-probe", severity: "warning"}
+            exp_annotations:
+              description: "1 sidecar(s) will not move the leadership, because a move failed or did not help, or because the hourly budget of leader changes is used up. Their status pages have the reason."
+              runbook: "docs/runbook.md#etcdprobeprotectionsuspended"
+              runbook_url: "docs/runbook.md#etcdprobeprotectionsuspended"
+              summary: "control-plane-probe: leader protection is suspended."
+      - {alertname: EtcdProbeProtectionSuspended, eval_time: 2m, exp_alerts: []}
+      - alertname: EtcdProbeProtectionSuspended
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {job: "control-plane-probe", severity: "warning"}
+            exp_annotations:
+              description: "3 sidecar(s) will not move the leadership, because a move failed or did not help, or because the hourly budget of leader changes is used up. Their status pages have the reason."
+              runbook: "docs/runbook.md#etcdprobeprotectionsuspended"
+              runbook_url: "docs/runbook.md#etcdprobeprotectionsuspended"
+              summary: "control-plane-probe: leader protection is suspended."
+      - {alertname: EtcdProbeProtectionSuspended, eval_time: 4m, exp_alerts: []}
   # An election stops commits for 2s, and later all disks hang for 12s.
   - interval: 1m
     input_series:

@@ -2,11 +2,15 @@
 @import io.etcdprobe.core.watch.history.ClusterHistory
 @import io.etcdprobe.export.html.TimeChart
 @import io.etcdprobe.export.html.Verdict
+@import io.etcdprobe.export.text.ProtectionText
 
 @param WatchReport report
 @param ClusterHistory history
 @param String localMember = ""
 @template.watch.banner(new Verdict(report))
+@if(report.protection() != null)
+  @template.watch.protection(new ProtectionText(report.protection(), report.time()))
+@endif
 <div id="glance" class="glance">
   @template.watch.members(report, history.testsWrites(), localMember)
   !{var charts = TimeChart.of(history);}

@@ -133,9 +133,10 @@ public final class SidecarReports {
                         Contributor.Confidence.HIGH))));
     WatchReport watch =
         WatchReports.report(
-            names[0],
-            java.util.Arrays.stream(names).map(name -> WatchReports.member(name)).toList(),
-            findings);
+                names[0],
+                java.util.Arrays.stream(names).map(name -> WatchReports.member(name)).toList(),
+                findings)
+            .withProtection(WatchReports.protection(List.of(names)));
     return sidecar(names[0], watch, probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 

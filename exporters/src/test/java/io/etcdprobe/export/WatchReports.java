@@ -10,6 +10,8 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reports that a watch may make. */
 public final class WatchReports {
@@ -157,21 +160,55 @@ public final class WatchReports {
                       null))));
     }
     return new WatchReport(
-        NOW,
-        WatchStatus.CRITICAL,
-        new WatchReport.Cluster(
-            "\u001b]0;",
-            Long.MAX_VALUE,
-            "\u001b[2J\u001b[31m",
-            Integer.MAX_VALUE,
-            Integer.MAX_VALUE,
-            Integer.MAX_VALUE,
-            Long.MAX_VALUE),
-        members,
-        unwatched,
-        findings,
-        null,
-        null);
+            NOW,
+            WatchStatus.CRITICAL,
+            new WatchReport.Cluster(
+                "\u001b]0;",
+                Long.MAX_VALUE,
+                "\u001b[2J\u001b[31m",
+                Integer.MAX_VALUE,
+                Integer.MAX_VALUE,
+                Integer.MAX_VALUE,
+                Long.MAX_VALUE),
+            members,
+            unwatched,
+            findings,
+            null,
+            null)
+        .withProtection(protection(members.stream().map(MemberReport::name).toList()));
+  }
+
+  /**
+   * Returns protection that stands down, because a move did not help 30 seconds ago.
+   *
+   * @param names the recovering members; the move went from the first to m1
+   */
+  public static Protection protection(List<String> names) {
+    String member = names.getFirst();
+    return new Protection(
+        Protection.Mode.ON,
+        11,
+        NOW.plusSeconds(570),
+        names,
+        Map.of("moving", 1L, "moved", 1L, "did-not-help", 1L),
+        List.of(
+            event(ProtectionEvent.Kind.MOVED, member, null),
+            event(ProtectionEvent.Kind.DID_NOT_HELP, member, 790 * MILLI)));
+  }
+
+  /** Returns an event of 30 seconds ago about a move from the member to m1. */
+  public static ProtectionEvent event(
+      ProtectionEvent.Kind kind, String member, @Nullable Long writeAfterNanos) {
+    return new ProtectionEvent(
+        NOW.minusSeconds(30),
+        kind.ordinal() + 1,
+        kind,
+        ProtectionEvent.Reason.DISK,
+        member,
+        "m1",
+        "Writes are slow, and so is the disk of " + member + ".",
+        819 * MILLI,
+        writeAfterNanos);
   }
 
   /** A healthy member. */

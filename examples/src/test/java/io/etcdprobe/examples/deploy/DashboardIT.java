@@ -80,6 +80,10 @@ class DashboardIT {
               .isTrue();
         }
       }
+      for (JsonNode annotation : dashboard.path("annotations").path("list")) {
+        JsonNode answer = prometheus.query(filled(annotation.path("expr").asText()));
+        assertThat(answer.path("data").path("result")).as(annotation + ": " + answer).isNotEmpty();
+      }
     }
   }
 

@@ -15,6 +15,8 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.finding.WatchStatus;
@@ -127,7 +129,7 @@ final class SidecarPage implements AutoCloseable {
             List.of(
                 new CertificateExpiry(
                     "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))),
-            null);
+            protection(scrape));
     DiskProbeReport probe =
         new DiskProbeReport(
             ProbeState.BACKING_OFF,
@@ -169,6 +171,22 @@ final class SidecarPage implements AutoCloseable {
         host(scrape),
         self(scrape),
         false);
+  }
+
+  private static Protection protection(long scrape) {
+    ProtectionEvent event =
+        new ProtectionEvent(
+            Instant.now(),
+            scrape,
+            ProtectionEvent.Kind.HELPED,
+            ProtectionEvent.Reason.DISK,
+            "m2",
+            "m1",
+            "The move helped.",
+            800 * MILLI,
+            20 * MILLI);
+    return new Protection(
+        Protection.Mode.ON, 11, null, List.of("m2"), Map.of("moved", scrape), List.of(event));
   }
 
   private static ClusterAvailability availability() {

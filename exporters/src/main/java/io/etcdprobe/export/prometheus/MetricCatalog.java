@@ -253,6 +253,37 @@ public enum MetricCatalog {
       "etcd_probe_cluster_longest_commit_stall_seconds",
       GAUGE,
       "Longest time in the last minute for which requests waited and no write committed, seconds."),
+  PROTECTION_MODE(
+      "etcd_probe_protection_mode",
+      GAUGE,
+      "1 for the current mode of --protect (dry-run or on), otherwise 0. All protection metrics are"
+          + " absent while it is off.",
+      "mode"),
+  PROTECTION_EVENTS(
+      "etcd_probe_protection_events_total",
+      COUNTER,
+      "Decisions of this sidecar's protection and their outcomes: not-moving, would-move, moving,"
+          + " moved, failed, helped or did-not-help.",
+      "event"),
+  PROTECTION_BUDGET(
+      "etcd_probe_protection_budget_left",
+      GAUGE,
+      "Leader changes left in the hourly budget. At 0, protection does not move the leadership."),
+  PROTECTION_STANDING_DOWN(
+      "etcd_probe_protection_standing_down",
+      GAUGE,
+      "1 while protection stands down after a move that failed or did not help, otherwise 0."),
+  PROTECTION_RECOVERING(
+      "etcd_probe_protection_member_recovering",
+      GAUGE,
+      "1 if the member is in its recovery period, otherwise 0.",
+      "member"),
+  PROTECTION_WRITE_LATENCY(
+      "etcd_probe_protection_move_write_latency_seconds",
+      GAUGE,
+      "Median test write through the other members before and after this sidecar's latest move."
+          + " Absent once five newer events have followed the move.",
+      "when"),
   HEARTBEAT_INTERVAL(
       "etcd_probe_heartbeat_interval_seconds",
       GAUGE,

@@ -8,6 +8,8 @@ import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,13 @@ final class WatchSeries {
 
   /** Most findings with a series in one of many clusters: the worst. */
   private static final int FINDINGS = 20;
+
+  /** The events about a move that took place. */
+  private static final Set<ProtectionEvent.Kind> MOVES =
+      Set.of(
+          ProtectionEvent.Kind.MOVED,
+          ProtectionEvent.Kind.HELPED,
+          ProtectionEvent.Kind.DID_NOT_HELP);
 
   private final MetricFamilies families;
   private final WatchReport report;
@@ -53,6 +63,10 @@ final class WatchSeries {
     members.forEach(this::member);
     certificates(Integer.MAX_VALUE);
     canStop();
+    Protection protection = report.protection();
+    if (protection != null) {
+      protection(protection);
+    }
   }
 
   /** The same for one of many clusters, with as few series as possible. */
@@ -73,6 +87,36 @@ final class WatchSeries {
         .forEach(member -> member(member.getKey(), member.getValue()));
     certificates(2 * MEMBERS + 2);
     canStop();
+  }
+
+  /** Also writes a 0 for each kind of event, so that {@code increase} detects the first one. */
+  private void protection(Protection protection) {
+    for (Protection.Mode mode : List.of(Protection.Mode.DRY_RUN, Protection.Mode.ON)) {
+      families.putFlag(MetricCatalog.PROTECTION_MODE, mode == protection.mode(), mode.key());
+    }
+    for (ProtectionEvent.Kind kind : ProtectionEvent.Kind.values()) {
+      families.put(
+          MetricCatalog.PROTECTION_EVENTS,
+          protection.counts().getOrDefault(kind.key(), 0L),
+          kind.key());
+    }
+    families.put(MetricCatalog.PROTECTION_BUDGET, protection.budgetLeft());
+    families.putFlag(
+        MetricCatalog.PROTECTION_STANDING_DOWN, protection.standingDownUntil() != null);
+    Map<String, Boolean> recovering = new LinkedHashMap<>();
+    members.keySet().forEach(name -> recovering.put(name, false));
+    protection.recovering().forEach(name -> recovering.put(LabelText.of(name), true));
+    recovering.forEach(
+        (name, flag) -> families.putFlag(MetricCatalog.PROTECTION_RECOVERING, flag, name));
+    protection.events().reversed().stream()
+        .filter(event -> MOVES.contains(event.event()))
+        .findFirst()
+        .ifPresent(move -> {
+          families.putSeconds(
+              MetricCatalog.PROTECTION_WRITE_LATENCY, move.writeBeforeNanos(), "before");
+          families.putSeconds(
+              MetricCatalog.PROTECTION_WRITE_LATENCY, move.writeAfterNanos(), "after");
+        });
   }
 
   /** Of two certificates with the same labels, the one that expires first counts. */

@@ -2,6 +2,8 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Heatmaps;
 import io.etcdprobe.export.Histories;
@@ -112,6 +114,32 @@ class StatusPageTest {
         .contains("Write latency", "Slowest fsync", "2m ago", "series member2", "failed member2")
         .containsPattern("m2 up to 1.4[0-9]s")
         .doesNotContain("failed member0", "etcd_disk_wal_fsync_duration_seconds");
+  }
+
+  @Test
+  void showsProtectionWithItsLatestDecision() throws Exception {
+    String name = "<script>alert(1)</script>";
+
+    assertThat(protectionLine(WatchReports.protection(List.of(name))))
+        .isEqualToNormalizingWhitespace(
+            ("Protection on, standing down for another 9m30s Runbook %s is recovering. 30s ago disk"
+                 + " Writes are slow, and so is the disk of %s. Median write: 819ms before, 790ms"
+                 + " after")
+                .formatted(name, name));
+    assertThat(
+            protectionLine(
+                new Protection(Protection.Mode.DRY_RUN, 12, null, List.of(), Map.of(), List.of())))
+        .isEqualToNormalizingWhitespace("Protection dry-run No decision since the start.");
+    assertThat(render(SidecarReports.critical())).doesNotContain("Protection");
+  }
+
+  private static String protectionLine(Protection protection) throws Exception {
+    WatchReport watch = WatchReports.troubled().withProtection(protection);
+    return elements(parsed(render(SidecarReports.with(SidecarReports.critical(), watch)))).stream()
+        .filter(element -> element.getAttribute("id").equals("protection"))
+        .findFirst()
+        .orElseThrow()
+        .getTextContent();
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -22,6 +24,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -48,6 +51,7 @@ class SidecarMetricsTest {
     List<Finding> findings = SidecarReports.named("m1").watch().findings();
     WatchReport watch =
         RecordBuilder.from(partly.watch().withFindings(findings))
+            .with("protection", WatchReports.protection(List.of("m2")))
             .with(
                 "certificates",
                 List.of(new CertificateExpiry("m1", "peer", Instant.EPOCH, Instant.EPOCH)))
@@ -116,6 +120,69 @@ class SidecarMetricsTest {
             "etcd_probe_volume_free_bytes{volume=\"data\",} 10.0",
             "etcd_probe_device_writes_total{device=\"nvme0n1\",} 1.24E7",
             "etcd_probe_device_writes_total{device=\"sdb\",} 7.0");
+  }
+
+  @Test
+  void exportsProtectionWithAZeroForEachEventAndMember() throws IOException {
+    assertThat(protectionSeries(WatchReports.protection(List.of("m2", "unwatched"))))
+        .containsExactlyInAnyOrder(
+            "mode{mode=\"dry-run\",} 0.0",
+            "mode{mode=\"on\",} 1.0",
+            "events_total{event=\"not-moving\",} 0.0",
+            "events_total{event=\"would-move\",} 0.0",
+            "events_total{event=\"moving\",} 1.0",
+            "events_total{event=\"moved\",} 1.0",
+            "events_total{event=\"failed\",} 0.0",
+            "events_total{event=\"helped\",} 0.0",
+            "events_total{event=\"did-not-help\",} 1.0",
+            "budget_left 11.0",
+            "standing_down 1.0",
+            "member_recovering{member=\"m1\",} 0.0",
+            "member_recovering{member=\"m2\",} 1.0",
+            "member_recovering{member=\"m3\",} 0.0",
+            "member_recovering{member=\"unwatched\",} 1.0",
+            "move_write_latency_seconds{when=\"before\",} 0.819",
+            "move_write_latency_seconds{when=\"after\",} 0.79");
+  }
+
+  @Test
+  void exportsOnlyTheLatenciesOfTheLatestMove() throws IOException {
+    ProtectionEvent helped = WatchReports.event(ProtectionEvent.Kind.HELPED, "m2", 20 * MILLI);
+    ProtectionEvent moved = WatchReports.event(ProtectionEvent.Kind.MOVED, "m2", null);
+    ProtectionEvent stayed = WatchReports.event(ProtectionEvent.Kind.NOT_MOVING, "m2", null);
+
+    assertThat(moveLatencies(stayed)).isEmpty();
+    assertThat(moveLatencies(helped, stayed)).hasSize(2);
+    assertThat(moveLatencies(helped, moved))
+        .containsExactly("move_write_latency_seconds{when=\"before\",} 0.819");
+  }
+
+  @Test
+  void exportsNoProtectionWhileItIsOff() throws IOException {
+    metrics.update(SidecarReports.named("m1"));
+    metrics.update(SidecarReports.critical());
+
+    assertThat(Scrape.of(metrics).text()).doesNotContain("etcd_probe_protection");
+  }
+
+  private List<String> moveLatencies(ProtectionEvent... events) throws IOException {
+    return protectionSeries(
+            new Protection(Protection.Mode.ON, 11, null, List.of(), Map.of(), List.of(events)))
+        .stream()
+        .filter(line -> line.startsWith("move_"))
+        .toList();
+  }
+
+  /** Returns the series of protection without their common prefix. */
+  private List<String> protectionSeries(Protection protection) throws IOException {
+    String prefix = "etcd_probe_protection_";
+    metrics.update(
+        SidecarReports.with(
+            SidecarReports.healthy(), WatchReports.healthy().withProtection(protection)));
+    return Scrape.of(metrics).series().stream()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .toList();
   }
 
   @Test

@@ -5,9 +5,11 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.ProtectionText;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -133,6 +135,13 @@ public final class WatchText {
       page.beside(style.inverse("RECORDING"), "RECORDING".length(), 1, recording);
     }
     page.indented(0, overview(report));
+    Protection protection = report.protection();
+    if (protection != null) {
+      ProtectionText text = new ProtectionText(protection, report.time());
+      String line =
+          style.plain(TextWidth.cut(style.plain(Page.printable(text.line())), style.width()));
+      page.raw(text.suspended() ? style.severity(Severity.WARNING, line) : style.faint(line));
+    }
     page.blank();
     new WatchTable(report, page).render(history);
   }

@@ -6,6 +6,8 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.Golden;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -44,6 +47,36 @@ class WatchTextTest {
     Golden.assertFitsScreen(text(report, PLAIN));
     Golden.assertMatches("watch-faulty.txt", text(report, PLAIN));
     Golden.assertMatches("watch-screen-faulty.txt", screen(report, PLAIN));
+  }
+
+  @Test
+  void showsProtectionInOneLineAndKeepsTheNextStepsOnTheScreen() {
+    WatchReport report = twoFaults().withProtection(WatchReports.protection(List.of("m2")));
+
+    assertThat(screen(report, PLAIN))
+        .contains(
+            "change\n"
+                + "Protection on, standing down for another 9m30s; 30s ago: move did not help\n\n")
+        .contains("sudo etcd-probe check\n", "journalctl -u etcd -n 50\n");
+    Golden.assertFitsScreen(text(report, PLAIN));
+  }
+
+  @Test
+  void showsTheModeTheBudgetAndTheLatestDecisionOfProtection() {
+    ProtectionEvent wouldMove = WatchReports.event(ProtectionEvent.Kind.WOULD_MOVE, "m2", null);
+
+    assertThat(protectionLine(Protection.Mode.ON, 12)).isEqualTo("Protection on");
+    assertThat(protectionLine(Protection.Mode.ON, 0))
+        .isEqualTo("Protection on, hourly budget used up");
+    assertThat(protectionLine(Protection.Mode.DRY_RUN, 12, wouldMove))
+        .isEqualTo("Protection dry-run; 30s ago: would move the leadership to m1 (disk)");
+  }
+
+  private static String protectionLine(
+      Protection.Mode mode, int budget, ProtectionEvent... events) {
+    Protection protection =
+        new Protection(mode, budget, null, List.of(), Map.of(), List.of(events));
+    return screen(WatchReports.healthy().withProtection(protection), PLAIN).lines().toList().get(2);
   }
 
   private static WatchReport twoFaults() {
@@ -195,9 +228,17 @@ class WatchTextTest {
 
     assertFits(
         WatchReports.report(
-            name,
-            List.of(WatchReports.member(name), WatchReports.member(name + name, name)),
-            List.of(finding)),
+                name,
+                List.of(WatchReports.member(name), WatchReports.member(name + name, name)),
+                List.of(finding))
+            .withProtection(
+                new Protection(
+                    Protection.Mode.ON,
+                    12,
+                    null,
+                    List.of(name),
+                    Map.of(),
+                    List.of(WatchReports.event(ProtectionEvent.Kind.NOT_MOVING, name, null)))),
         new Style(false, true, width));
   }
 
