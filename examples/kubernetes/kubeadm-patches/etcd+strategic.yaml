@@ -16,6 +16,10 @@ spec:
         - --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt
         - --key=/etc/kubernetes/pki/etcd/healthcheck-client.key
         - --probe-dir=/var/lib/etcd/etcd-probe
+        # Move the leadership away from a member with a disk or CPU problem (docs/protect.md). dry-run only reports what
+        # it would do, and on does it. The limits survive restarts in the probe directory, which is on the node.
+        # - --protect=dry-run
+        # - --state-dir=/var/lib/etcd/etcd-probe
       env:
         - name: HOST_IP
           valueFrom:

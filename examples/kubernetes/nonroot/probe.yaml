@@ -6,3 +6,8 @@ cert: /etc/etcd-probe-client/tls.crt
 key: /etc/etcd-probe-client/tls.key
 probe-dir: /var/lib/etcd/etcd-probe
 events: stdout
+# Move the leadership away from a member with a disk or CPU problem (docs/protect.md). dry-run only reports what it
+# would do, and on does it. state-dir keeps the limits across restarts. It is the probe directory, because no other
+# directory here is both writable and persistent.
+# protect: dry-run
+# state-dir: /var/lib/etcd/etcd-probe

@@ -30,10 +30,25 @@ class ConfigurationIT {
         "systemd/probe.yaml"
       })
   void shouldBeTakenByTheSidecar(String configuration) throws Exception {
-    Tool.Result result = checked(Files.readString(Path.of(configuration)));
+    String withProtection =
+        Files.readString(Path.of(configuration)).replaceAll("(?m)^# (protect|state-dir): ", "$1: ");
+
+    Tool.Result result = checked(withProtection);
 
     assertThat(result.status()).as(result.output()).isZero();
-    assertThat(result.output()).contains("probe-dir: \"/var/lib/etcd/etcd-probe\"");
+    assertThat(result.output())
+        .contains(
+            "probe-dir: \"/var/lib/etcd/etcd-probe\"", "state-dir: \"/var/lib/etcd/etcd-probe\"")
+        .containsPattern("(?m)^protect: \"?dry-run");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"static-pod/etcd-probe.yaml", "kubeadm-patches/etcd+strategic.yaml"})
+  void keepsTheStateOfProtectionInTheProbeDirectory(String manifest) throws Exception {
+    assertThat(Files.readString(Path.of("kubernetes", manifest)))
+        .contains(
+            "- --probe-dir=/var/lib/etcd/etcd-probe\n",
+            "# - --state-dir=/var/lib/etcd/etcd-probe\n");
   }
 
   @Concurrent
