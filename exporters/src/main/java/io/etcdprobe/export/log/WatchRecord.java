@@ -128,6 +128,7 @@ public final class WatchRecord implements AutoCloseable {
     return List.of(
         report.cluster().leader(),
         report.cluster().term(),
+        report.cluster().leaderMoves(),
         report.protection() == null ? Map.of() : report.protection().counts(),
         report.members().stream().filter(MemberReport::reachable).map(MemberReport::name).toList(),
         report.findings().stream().map(WatchRecord::identity).toList());

@@ -66,6 +66,21 @@ class WatchRecordTest {
   }
 
   @Test
+  void keepsTheReportThatProvesAPlannedMove() throws IOException {
+    WatchReport before = WatchReports.healthy();
+    WatchReport proven =
+        RecordBuilder.from(before)
+            .with(
+                "cluster",
+                RecordBuilder.from(before.cluster())
+                    .with("leaderMoves", before.cluster().leaderMoves() + 1)
+                    .build())
+            .build();
+
+    assertThat(kept(Duration.ofSeconds(6), at -> at.isZero() ? before : proven)).hasSize(2);
+  }
+
+  @Test
   void shouldStayWithinTwoMegabytesAMemberOfADayThatChangesAllTheTime() throws IOException {
     Path file = scratch.resolve("record.jsonl");
     long days = 3;

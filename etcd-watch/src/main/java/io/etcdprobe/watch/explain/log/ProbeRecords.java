@@ -12,6 +12,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.watch.client.parse.JsonSource;
 import java.io.IOException;
@@ -45,6 +46,12 @@ final class ProbeRecords {
   /** Several watches see one election within this time. */
   private static final long SAME_NANOS = 5_000_000_000L;
 
+  /** A watch proves within this time that a leader change was a planned move. */
+  private static final long PROOF_NANOS = 30_000_000_000L;
+
+  /** A change of the leader, at the time of the first report that showed it. */
+  private record Change(String from, String to, long at, Origin origin) {}
+
   private final EventStore events;
   private final long fromNanos;
   private final long toNanos;
@@ -56,6 +63,12 @@ final class ProbeRecords {
 
   /** The last leader, by the names of the clusters in one file. */
   private final Map<String, String> leaders = new HashMap<>();
+
+  /** The last leader change that is not known to be a planned move, by cluster. */
+  private final Map<String, Change> changes = new HashMap<>();
+
+  /** The last count of planned moves, by cluster. */
+  private final Map<String, Long> moves = new HashMap<>();
 
   /** When each file had an election, by the names of the cluster and of the new leader. */
   private final Map<List<String>, NavigableSet<Long>> elections = new HashMap<>();
@@ -69,6 +82,8 @@ final class ProbeRecords {
   /** Begins a file: another watch wrote it, or wrote it at another time. */
   void file() {
     leaders.clear();
+    changes.clear();
+    moves.clear();
   }
 
   /** Takes a line if it is ours, and returns whether it is. */
@@ -111,9 +126,14 @@ final class ProbeRecords {
 
   /** Takes a report with its findings, or an event, which is one finding. */
   private void report(JsonNode report, long at, Origin origin) {
+    if (text(report, "schema").startsWith("etcd-probe/protection/")) {
+      protection(report, at, origin);
+      return;
+    }
     report.path("members").forEach(member -> seen(text(member, "name"), at));
     JsonNode cluster = report.path("cluster");
     leader(text(cluster, "name"), text(cluster, "leader"), at, origin);
+    moves(text(cluster, "name"), cluster.path("leader_moves").asLong(), at);
     report.path("findings").forEach(finding -> finding(finding, at, origin));
     String event = text(report, "event");
     if (!event.isEmpty() && !event.equals("ended")) {
@@ -127,15 +147,42 @@ final class ProbeRecords {
     }
     ledOnce = true;
     if (leaders.size() >= MOST) {
-      leaders.clear();
+      file();
     }
     String before = leaders.put(cluster, leader);
     if (!leader.equals(before)) {
       seen(leader, at);
       add(EventType.LEADER_FOUND, leader, key(leader), at, origin);
-      if (before != null && isNews(cluster, leader, at)) {
-        add(EventType.BECAME_LEADER, leader, "", at, origin);
+      if (before != null) {
+        long first = firstSeen(cluster, leader, at, origin);
+        changes.put(cluster, new Change(before, leader, first, origin));
       }
+    }
+  }
+
+  /** Marks the last leader change as planned if the count of moves has grown since. */
+  private void moves(String cluster, long count, long at) {
+    if (!leaders.containsKey(cluster)) {
+      return;
+    }
+    Long before = moves.put(cluster, count);
+    Change change = before != null && count > before ? changes.remove(cluster) : null;
+    if (change != null && at - change.at <= PROOF_NANOS) {
+      add(EventType.HANDED_OVER, change.to, key(change.from), change.at, change.origin);
+    }
+  }
+
+  /** Takes an event of {@code --protect}. Only a completed move says something about etcd. */
+  private void protection(JsonNode event, long at, Origin origin) {
+    String from = text(event, "member");
+    String to = text(event, "target");
+    if (text(event, "event").equals(ProtectionEvent.Kind.MOVED.key())
+        && !from.isEmpty()
+        && !to.isEmpty()) {
+      seen(from, at);
+      seen(to, at);
+      add(EventType.HANDED_OVER, to, key(from), at, origin);
+      add(EventType.LEADER_FOUND, to, key(to), at, origin);
     }
   }
 
@@ -155,16 +202,19 @@ final class ProbeRecords {
         new Origin(origin.source(), origin.line(), null, quote));
   }
 
-  /** Whether no other watch had this election. */
-  private boolean isNews(String cluster, String leader, long at) {
-    if (electionsKept++ >= MOST) {
-      return true;
+  /** Adds an election unless another watch had it, and returns the time of the one that counts. */
+  private long firstSeen(String cluster, String leader, long at, Origin origin) {
+    if (electionsKept++ < MOST) {
+      NavigableSet<Long> known =
+          elections.computeIfAbsent(List.of(cluster, leader), key -> new TreeSet<>());
+      Long same = known.ceiling(at - SAME_NANOS);
+      if (same != null && same <= at + SAME_NANOS) {
+        return same;
+      }
+      known.add(at);
     }
-    NavigableSet<Long> known =
-        elections.computeIfAbsent(List.of(cluster, leader), key -> new TreeSet<>());
-    boolean news = known.subSet(at - SAME_NANOS, true, at + SAME_NANOS, true).isEmpty();
-    known.add(at);
-    return news;
+    add(EventType.BECAME_LEADER, leader, "", at, origin);
+    return at;
   }
 
   private void seen(String member, long at) {

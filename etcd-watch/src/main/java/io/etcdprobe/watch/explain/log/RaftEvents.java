@@ -51,7 +51,9 @@ final class RaftEvents {
     } else if (words.contains(" no leader at term ")) {
       line.add(EventType.REQUEST_WITHOUT_LEADER);
     } else if (words.contains(" received MsgTimeoutNow from ")) {
-      line.add(EventType.HANDED_OVER);
+      line.about(EventType.HANDED_OVER, words.word(null, "MsgTimeoutNow from "));
+    } else if (words.contains(" starts to transfer leadership to ")) {
+      line.about(EventType.HANDING_OVER, words.word(null, "leadership to "));
     } else if (words.contains(" received a MsgAppResp message with ")
         || words.contains(" received a MsgHeartbeatResp message with ")) {
       line.about(EventType.HIGHER_TERM, words.word(null, "higher term from "));

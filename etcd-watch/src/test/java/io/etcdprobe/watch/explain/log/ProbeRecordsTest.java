@@ -58,6 +58,62 @@ class ProbeRecordsTest {
     assertThat(elections()).isZero();
   }
 
+  private static String report(String time, String leader, int moves) {
+    return report(time, "", leader).replace("},", ",\"leader_moves\":" + moves + "},");
+  }
+
+  @Test
+  void doesNotCountAMoveThatALaterReportProves() {
+    read("node1.jsonl", report("10:00:00", "m1", 0), report("10:30:00", "m2", 0));
+    read(
+        "node2.jsonl",
+        report("10:00:00", "m1", 4),
+        report("10:30:04", "m2", 4),
+        report("10:30:05", "m2", 5));
+
+    assertThat(reader.explain("test").incidents()).isEmpty();
+  }
+
+  @Test
+  void countsAnElectionBetweenTwoMoves() {
+    read(
+        "record.jsonl",
+        report("10:00:00", "m1", 0),
+        report("10:30:00", "m2", 1),
+        report("10:30:10", "m3", 1),
+        report("10:30:20", "m1", 2));
+
+    assertThat(elections()).isEqualTo(1);
+  }
+
+  @Test
+  void showsAMoveOfProtectionInTheIncidentThatLedToIt() {
+    String protection =
+        """
+        {"schema":"etcd-probe/protection/v1","time":"2026-12-18T02:00:%sZ","event":"%s",\
+        "reason":"disk","member":"m3","target":"m1"}\
+        """;
+    read(
+        "events.jsonl",
+        """
+        {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:07Z","event":"began",\
+        "member":"m3","cause":"disk-slow","severity":"critical","text":""}\
+        """,
+        protection.formatted("12", "moving"),
+        protection.formatted("13", "moved"),
+        protection.formatted("23", "helped"));
+
+    assertThat(reader.explain("test").incidents())
+        .singleElement()
+        .satisfies(incident -> {
+          assertThat(incident.impact()).isEqualTo(Incident.Impact.SLOW);
+          assertThat(incident.course())
+              .extracting(event -> event.member() + " " + event.text())
+              .containsExactly(
+                  "m3 etcd-probe warned: disk slow", "m3 moved the leadership to m1 on request");
+        });
+  }
+
   @Test
   void shouldQuoteWhoUsedTheDiskMeanwhile() {
     String event =

@@ -116,9 +116,13 @@ public final class IncidentSummary {
     if (incident.elections() > 0) {
       return Quantity.count(incident.elections(), "election", "elections");
     }
-    return incident.impact() == Impact.LEADERSHIP
-        ? "temporarily no leader"
-        : explanation.electionsKnown() ? "no election" : "elections unknown";
+    if (incident.impact() == Impact.LEADERSHIP) {
+      return "temporarily no leader";
+    }
+    if (incident.course().stream().anyMatch(event -> event.is(EventType.LEADER_MOVED))) {
+      return "leadership moved on request";
+    }
+    return explanation.electionsKnown() ? "no election" : "elections unknown";
   }
 
   /** A suspect of an incident: {@code m1, disk stalls (97 %)}. */

@@ -25,7 +25,11 @@ public enum EventType implements Keyed {
   /** It was elected. */
   BECAME_LEADER(Weight.LEADERSHIP, "became the leader{times}"),
   /** The leader asked it to take over: a leadership that is moved on purpose. */
-  HANDED_OVER(Weight.HINT, "was asked by the leader to take over"),
+  HANDED_OVER(Weight.HINT, "was asked by the leader{peer} to take over"),
+  /** As leader, it started a transfer, which may still fail. */
+  HANDING_OVER(Weight.HINT, "started to hand the leadership to{peer}"),
+  /** It completed a requested transfer. This event replaces those of the transfer's election. */
+  LEADER_MOVED(Weight.HINT, "moved the leadership to{peer} on request"),
   /** It knows no leader any more. */
   LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
   /** It follows this leader from now on. */

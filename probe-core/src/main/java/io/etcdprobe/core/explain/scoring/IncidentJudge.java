@@ -78,8 +78,9 @@ public final class IncidentJudge {
    */
   public List<Incident> judge(
       EventStore store, List<MemberCoverage> members, List<UnreadMember> others) {
-    List<Event> events = new ArrayList<>(store.events());
-    LeadershipHistory leaders = new LeadershipHistory(events, LEADERSHIP_GAP_NANOS);
+    List<Event> all = store.events();
+    LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
+    List<Event> events = new ArrayList<>(PlannedMoves.replace(all, members));
     Set<String> neverStarted = AddedMembers.neverStarted(events, members);
     events.removeAll(births(new EventTimeline(events), members));
     events.removeAll(lonely(new EventTimeline(events)));
@@ -122,12 +123,14 @@ public final class IncidentJudge {
                 .filter(event -> !goesOn(atStake, event) && !waitedForDisk(syncs, event))
                 .toList());
     for (TimeRange span : spans(slow, List.of(), SLOW_GAP_NANOS)) {
-      // A snapshot that a client saves is over before the disk has written it.
+      // A snapshot that a client saves is over before the disk has written it. A move of
+      // the leadership often comes just after the last sign of the problem that it ends.
       List<Event> course =
-          timeline.within(span.fromNanos() - SLOW_GAP_NANOS, span.toNanos()).stream()
+          timeline.within(span.fromNanos() - SLOW_GAP_NANOS, span.toNanos() + AFTER_NANOS).stream()
               .filter(event -> !taken.contains(event))
               .filter(event ->
-                  event.type() == EventType.SNAPSHOT_SAVED
+                  (event.is(EventType.SNAPSHOT_SAVED) && event.fromNanos() <= span.toNanos())
+                      || (event.is(EventType.LEADER_MOVED) && event.toNanos() >= span.fromNanos())
                       || event.within(span.fromNanos(), span.toNanos()))
               .toList();
       Incident incident = incident(span, course, cluster, Impact.SLOW);

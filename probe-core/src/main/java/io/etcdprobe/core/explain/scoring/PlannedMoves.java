@@ -1,0 +1,164 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the leadership transfers that somebody requested. Raft performs a transfer as an election,
+ * so its log lines would otherwise start an incident.
+ *
+ * <p>A leader that shuts down also transfers its leadership. That remains part of its incident.
+ */
+final class PlannedMoves {
+
+  private static final long SECOND = 1_000_000_000L;
+
+  /** The sources report one transfer within this time. Some have whole seconds only, or poll. */
+  private static final long SAME_NANOS = 2 * SECOND;
+
+  /** A transfer that takes longer leaves the cluster without a leader for too long to ignore. */
+  private static final long LONGEST_NANOS = 3 * SECOND;
+
+  /** A leader starts its transfer within this time after the signal to stop. */
+  private static final long SHUTDOWN_NANOS = 10 * SECOND;
+
+  private final EventTimeline timeline;
+  private final List<MemberCoverage> members;
+  private final Set<Event> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<Event> moves = new ArrayList<>();
+
+  /** The latest move away from each member. */
+  private final Map<String, Event> latest = new HashMap<>();
+
+  private PlannedMoves(List<Event> events, List<MemberCoverage> members) {
+    this.timeline = new EventTimeline(events);
+    this.members = members;
+  }
+
+  /**
+   * Returns the events with one {@link EventType#LEADER_MOVED} in place of each requested transfer.
+   *
+   * @param events in the order of their beginnings, which the result keeps
+   */
+  static List<Event> replace(List<Event> events, List<MemberCoverage> members) {
+    PlannedMoves found = new PlannedMoves(events, members);
+    for (Event event : events) {
+      if (event.is(EventType.HANDED_OVER) && !event.peer().isEmpty()) {
+        found.consider(event, event.peer(), event.member());
+      } else if (event.is(EventType.HANDING_OVER)) {
+        found.consider(event, event.member(), event.peer());
+      }
+    }
+    found.replaceCounters();
+    List<Event> result = new ArrayList<>(events);
+    result.removeIf(found.replaced::contains);
+    result.addAll(found.moves);
+    result.sort(Comparator.comparingLong(Event::fromNanos));
+    return result;
+  }
+
+  private void consider(Event start, String from, String to) {
+    Optional<Event> elected =
+        timeline.within(start.fromNanos(), start.toNanos() + LONGEST_NANOS).stream()
+            .filter(event -> !event.origin().metrics())
+            .filter(event -> event.is(EventType.LEADER_FOUND) && event.peer().equals(to))
+            .findFirst();
+    if (elected.isEmpty() || shutsDown(from, start, elected.get())) {
+      return;
+    }
+    List<Event> during =
+        IncidentEvents.logged(timeline.within(start.fromNanos(), elected.get().toNanos()));
+    if (contested(during, to)
+        || (start.is(EventType.HANDING_OVER) && !votedAtOnce(start, during))) {
+      return;
+    }
+    for (Event event :
+        timeline.within(start.fromNanos() - SAME_NANOS, elected.get().toNanos() + SAME_NANOS)) {
+      if (partOf(event, start, from, to)) {
+        replaced.add(event);
+      }
+    }
+    Event move =
+        new Event(
+            EventType.LEADER_MOVED, from, to, start.time(), 1, null, start.origin(), List.of());
+    Event before = latest.put(from, move);
+    if (before == null
+        || !before.peer().equals(to)
+        || move.fromNanos() - before.toNanos() > LONGEST_NANOS) {
+      moves.add(move);
+    }
+  }
+
+  private boolean shutsDown(String leader, Event start, Event elected) {
+    return timeline.within(start.fromNanos() - SHUTDOWN_NANOS, elected.toNanos() + SECOND).stream()
+        .anyMatch(event ->
+            (event.is(EventType.STOPPED) && event.member().equals(leader))
+                || (event.is(EventType.CONNECTION_CLOSED)
+                    && event.peer().equals(leader)
+                    && event.toNanos() >= start.fromNanos()));
+  }
+
+  /** Returns whether an ordinary election decided, because the transfer did not succeed in time. */
+  private static boolean contested(List<Event> during, String to) {
+    List<Event> campaigns = IncidentEvents.where(during, event -> event.is(EventType.CAMPAIGN));
+    return IncidentEvents.count(campaigns) > 1
+        || campaigns.stream().anyMatch(event -> !event.member().equals(to))
+        || during.stream()
+            .anyMatch(event ->
+                event.is(EventType.QUORUM_INACTIVE, EventType.HIGHER_TERM, EventType.VOTE_IGNORED));
+  }
+
+  /**
+   * Returns whether the leader's own log shows that its transfer worked. A leader gives up its term
+   * for a vote request only in a transfer. If the target's log was read, that log decides instead.
+   */
+  private boolean votedAtOnce(Event start, List<Event> during) {
+    boolean targetAsked =
+        during.stream()
+            .anyMatch(
+                event -> event.is(EventType.HANDED_OVER) && event.member().equals(start.peer()));
+    boolean targetLogs =
+        members.stream()
+            .anyMatch(each -> each.member().equals(start.peer()) && each.logs(start.fromNanos()));
+    return targetAsked
+        || (!targetLogs
+            && timeline.within(start.fromNanos(), start.toNanos() + LONGEST_NANOS).stream()
+                .anyMatch(event ->
+                    event.is(EventType.LEADER_LOST)
+                        && event.member().equals(start.member())
+                        && event.peer().equals(start.member())));
+  }
+
+  private static boolean partOf(Event event, Event start, String from, String to) {
+    return switch (event.type()) {
+      case HANDING_OVER -> event.member().equals(from) && event.peer().equals(to);
+      case HANDED_OVER, CAMPAIGN, BECAME_LEADER -> event.member().equals(to);
+      case LEADER_LOST -> event.peer().equals(from);
+      // Requests that are in flight notice the change of the leader.
+      case REQUEST_WITHOUT_LEADER, SLOW_READ_INDEX ->
+          !event.origin().metrics() && event.fromNanos() >= start.fromNanos();
+      default -> false;
+    };
+  }
+
+  /** Removes the leader changes that metrics counted, if the moves account for all of them. */
+  private void replaceCounters() {
+    EventTimeline moved = new EventTimeline(moves);
+    for (Event event : timeline.all()) {
+      if (event.is(EventType.LEADER_CHANGE)
+          && event.count() <= moved.within(event.fromNanos() - SECOND, event.toNanos()).size()) {
+        replaced.add(event);
+      }
+    }
+  }
+}
