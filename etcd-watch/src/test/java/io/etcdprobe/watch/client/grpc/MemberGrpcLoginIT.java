@@ -5,6 +5,7 @@ import static io.etcdprobe.watch.client.grpc.Asked.answer;
 import static io.etcdprobe.watch.client.grpc.Asked.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadError.Kind;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.testing.EtcdBuild;
@@ -63,6 +64,9 @@ class MemberGrpcLoginIT {
     etcd.ctl("user", "add", "probe:right");
     etcd.ctl("user", "grant-role", "probe", "probe");
     etcd.ctl("user", "add", "nobody:right");
+    etcd.ctl("user", "grant-role", "root", "root");
+    etcd.ctl("user", "add", "admin:right");
+    etcd.ctl("user", "grant-role", "admin", "root");
     etcd.ctl("auth", "enable");
   }
 
@@ -93,6 +97,23 @@ class MemberGrpcLoginIT {
       assertTold(member.status(), Kind.FORBIDDEN, "require root");
       assertTold(member.alarms(), Kind.FORBIDDEN, "require root");
       assertTold(member.members(), Kind.FORBIDDEN, "require root");
+    }
+  }
+
+  /** The only member is its own target. */
+  @Test
+  void movesTheLeadershipWithTheRootRole() throws Exception {
+    try (MemberGrpc admin = member("admin", "right");
+        MemberGrpc probe = member("probe", "right")) {
+      String id = answer(admin.status()).memberId();
+
+      assertThat(answer(admin.moveLeader(id))).isEqualTo(id);
+      if (build.toString().startsWith("etcd 3.5.30")) {
+        assertThat(probe.moveLeader(id).error())
+            .isEqualTo(
+                new ReadError(
+                    Kind.FORBIDDEN, "permission denied, because MoveLeader needs the root role"));
+      }
     }
   }
 
