@@ -7,8 +7,8 @@
     # ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY too if the members have TLS.
     etcd_environment: {ETCDCTL_ENDPOINTS: "http://127.0.0.1:2379"}
   tasks:
-    - name: Wait until the member may be stopped
-      ansible.builtin.command: etcd-probe can-stop {{ inventory_hostname }} --wait 30m --hold 30m
+    - name: Wait until the member may be stopped, and move the leadership away
+      ansible.builtin.command: etcd-probe can-stop {{ inventory_hostname }} --wait 30m --hold 30m --move-leader
       environment: "{{ etcd_environment }}"
       changed_when: false
 

@@ -29,6 +29,7 @@ spec:
           args:
             - can-stop
             - --wait=10m
+            - --move-leader
             # Other callers get no yes for another member meanwhile. Give it back with --release and the same holder.
             - --hold=30m
             - --holder=control-plane-2

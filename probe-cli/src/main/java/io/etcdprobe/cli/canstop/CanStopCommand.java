@@ -63,11 +63,19 @@ import picocli.CommandLine.Spec;
 @CommandHelp(
     task = CommandHelp.Task.OPERATE,
     examples = {
-      "sudo etcd-probe can-stop && sudo reboot",
+      "sudo etcd-probe can-stop --move-leader && sudo reboot",
       "etcd-probe can-stop m2 --endpoints 10.0.0.1:2379 --wait 10m && ssh m2 reboot",
       "sudo etcd-probe can-stop --purpose upgrade=3.6.6"
     },
-    options = {"--endpoints", "--purpose", "--wait", "--hold", "--release", "--format"})
+    options = {
+      "--endpoints",
+      "--purpose",
+      "--wait",
+      "--move-leader",
+      "--hold",
+      "--release",
+      "--format"
+    })
 public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -104,6 +112,14 @@ public final class CanStopCommand extends ProbeCommand {
         "Standard error shows the reason for the wait."
       })
   private Duration wait;
+
+  @Option(
+      names = "--move-leader",
+      description = {
+        "if safe and the member leads, move the leadership first",
+        "Needs the root role if authentication is on."
+      })
+  private boolean moveLeader;
 
   @Mixin private final HoldOptions holding = new HoldOptions();
 
@@ -154,10 +170,13 @@ public final class CanStopCommand extends ProbeCommand {
     }
     if (sidecar != null) {
       refuseBeside("--sidecar", OF_SIDECARS);
-      return print(gate(new Reports.OfSidecar(sidecar, access)).await(wait));
+      return print(gate(new Reports.OfSidecar(sidecar, access), null).await(wait));
     }
     purpose();
     holding.check();
+    if (moveLeader && holding.release()) {
+      throw new UsageException("--move-leader has no effect with --release. Remove one of them.");
+    }
     Settings settings =
         access.settings(cluster.given().get(ClusterOptions.ENDPOINTS), "--endpoints");
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
@@ -182,8 +201,8 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  private StopGate gate(Reports reports) throws UsageException {
-    return new StopGate(reports, member, purpose(), System::nanoTime, stop, progress());
+  private StopGate gate(Reports reports, @Nullable Handover handover) throws UsageException {
+    return new StopGate(reports, member, purpose(), handover, System::nanoTime, stop, progress());
   }
 
   /** Refuses options, and a member, that have no meaning here. */
@@ -226,7 +245,8 @@ public final class CanStopCommand extends ProbeCommand {
             true,
             null);
     try (Watch watch = Watch.start(options, sources::source, null)) {
-      StopGate gate = gate(new Reports.OfWatch(watch, first));
+      StopGate gate =
+          gate(new Reports.OfWatch(watch, first), moveLeader ? Handover.through(sources) : null);
       Duration hold = holding.time();
       return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }

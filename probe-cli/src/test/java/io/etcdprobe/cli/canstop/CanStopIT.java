@@ -221,6 +221,23 @@ class CanStopIT {
 
   @Concurrent
   @Test
+  void movesTheLeadershipBeforeItSaysYes() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      cluster.lead(0);
+
+      Result result = ask(cluster, "m1", "--move-leader", "--hold=5m", "--wait=1m");
+
+      assertThat(result.status()).as(result.out()).isZero();
+      int successor = result.text().contains("The leadership was moved to m2.") ? 2 : 3;
+      assertThat(result.text()).contains("The leadership was moved to m" + successor + ".");
+      assertThat(cluster.member(successor - 1).ctl("endpoint", "status"))
+          .contains(", true, false, ");
+      assertThat(cluster.member(0).ctl("get", "etcd-probe/hold")).contains("m1");
+    }
+  }
+
+  @Concurrent
+  @Test
   void allowsTheCuresForNoSpace() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       EtcdMember small = cluster.member(2);

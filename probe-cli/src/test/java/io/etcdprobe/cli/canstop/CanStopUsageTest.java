@@ -47,6 +47,9 @@ class CanStopUsageTest {
         "--wait=5|'5' has no unit",
         "--sidecar=a:1 --hold=1m|--hold has no effect with --sidecar. Remove one of them.",
         "--fleet=f --endpoints=a:1|--endpoints has no effect with --fleet",
+        "--sidecar=a:1 --move-leader|--move-leader has no effect with --sidecar",
+        "--fleet=f --move-leader|--move-leader has no effect with --fleet",
+        "--release --move-leader|--move-leader has no effect with --release",
         "--fleet=f|--fleet checks all members. Remove 'm1'.",
         "--endpoints=ftp://a:1|is not like https://10.0.0.1:2379"
       })

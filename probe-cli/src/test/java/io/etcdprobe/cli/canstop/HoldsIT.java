@@ -1,9 +1,11 @@
 package io.etcdprobe.cli.canstop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
@@ -144,6 +146,20 @@ class HoldsIT {
 
     assertThat(key()).isEqualTo(held).contains("node2");
     assertLeases(1);
+  }
+
+  @Test
+  void isTakenBeforeAMoveAndReleasedIfTheMoveFails() throws Exception {
+    ScriptedReports reports = new ScriptedReports();
+    reports.handover =
+        new Handover((leader, target) -> {
+          assertThatCode(() -> assertThat(key()).contains("node1")).doesNotThrowAnyException();
+          return new ReadError(ReadError.Kind.TIMEOUT, "no handover within 10s");
+        });
+
+    assertThat(ask(reports, "m1", "node1", TIME)).startsWith("unknown: m1: moving the leadership");
+    assertThat(key()).isEmpty();
+    assertLeases(0);
   }
 
   @Test

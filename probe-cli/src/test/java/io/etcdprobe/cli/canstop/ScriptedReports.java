@@ -6,6 +6,7 @@ import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.RecordBuilder;
@@ -38,6 +39,16 @@ final class ScriptedReports implements Reports {
   /** Runs before each report. */
   Runnable meanwhile = () -> {};
 
+  /** The ID of the leader at a time in milliseconds. */
+  LongFunction<String> leader = time -> "1";
+
+  /** Whether m2 and m3 are too slow to lead. */
+  boolean slowFollowers;
+
+  StopPurpose purpose = StopPurpose.RESTART;
+
+  @Nullable Handover handover;
+
   final List<String> progress = new ArrayList<>();
 
   final CountDownLatch interrupt =
@@ -53,18 +64,25 @@ final class ScriptedReports implements Reports {
     return new StopGate(
         this,
         member,
-        StopPurpose.RESTART,
+        purpose,
+        handover,
         () -> millis * 1_000_000,
         interrupt,
         answer -> progress.add(StopText.line(answer)));
   }
 
-  private static MemberAvailability member(
-      String id, String name, ServingState state, long readAt) {
+  private MemberAvailability member(String id, String name, ServingState state, long readAt) {
     return RecordBuilder.of(MemberAvailability.class)
         .with("name", name)
         .with("id", id)
-        .with("leader", id.equals("1"))
+        .with("leader", id.equals(leader.apply(millis)))
+        .with("links", new MemberAvailability.Links(2, 2, List.of(), Instant.ofEpochMilli(millis)))
+        .with("dbInUseBytes", 1L)
+        .with(
+            "impairment",
+            slowFollowers && !id.equals("1")
+                ? new MemberAvailability.Impairment("disk stalls", true)
+                : null)
         .with("service", new Service(state, Instant.ofEpochMilli(readAt), null))
         .build();
   }
@@ -89,7 +107,16 @@ final class ScriptedReports implements Reports {
             .with("alarmsSeen", true)
             .with("hold", new HoldReading(now, null, null))
             .build();
-    return RecordBuilder.from(WatchReport.unknown(now)).with("availability", cluster).build();
+    MemberReport first =
+        RecordBuilder.of(MemberReport.class)
+            .with("id", "1")
+            .with("endpoint", "http://m1:2379")
+            .with("reachable", true)
+            .build();
+    return RecordBuilder.from(WatchReport.unknown(now))
+        .with("members", List.of(first))
+        .with("availability", cluster)
+        .build();
   }
 
   @Override

@@ -244,7 +244,7 @@ final class TroubledCluster implements AutoCloseable {
   /**
    * Whether the member may be stopped.
    *
-   * @param hold how long to hold the permission; null to take none
+   * @param hold how long to hold the permission, under which a leader hands over; null for neither
    * @param wait how long to wait for a yes, 0 for not at all
    */
   StopAnswer ask(String member, @Nullable Duration hold, Duration wait) throws Exception {
@@ -260,6 +260,7 @@ final class TroubledCluster implements AutoCloseable {
               new Reports.OfWatch(watch, endpoints().getFirst()),
               member,
               StopPurpose.RESTART,
+              hold == null ? null : Handover.through(sources),
               System::nanoTime,
               new CountDownLatch(1),
               waiting -> {});
@@ -273,14 +274,6 @@ final class TroubledCluster implements AutoCloseable {
         Holds holds = new Holds(sources, endpoints(), "test", InstantSource.system())) {
       assertThat(holds.release(null, System.out)).isZero();
     }
-  }
-
-  /** Moves the leadership, as the answer advises. */
-  void moveLeadership(StopAnswer answer) throws IOException, InterruptedException {
-    String advice = String.valueOf(answer.reasons().getLast().advice());
-    cluster
-        .member(index(answer.member()))
-        .ctl("move-leader", advice.replaceFirst(".*move-leader (\\p{XDigit}+).*", "$1"));
   }
 
   /** Kills a member as a power cut would. */

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a member may be stopped, so that the cluster keeps accepting writes. */
@@ -81,11 +80,9 @@ public final class StopJudge {
       reasons.add(
           StopReason.note(
               "it is the leader",
-              "To avoid an election, move the leadership to "
+              "To move the leadership to "
                   + successor.name()
-                  + " first"
-                  + member.etcdctl(
-                      "move-leader " + Objects.requireNonNullElse(successor.id(), "ID"))));
+                  + " before the stop, add --move-leader."));
     }
     StopVerdict verdict =
         reasons.stream()
@@ -108,13 +105,24 @@ public final class StopJudge {
         null);
   }
 
-  /** Returns the member that is best able to take the leadership; null if none can. */
-  private static @Nullable MemberAvailability successor(
+  /**
+   * Returns the member that is best able to take the leadership; null if none can. It prefers the
+   * voter that can reach the most peers, and then one without an impairment.
+   */
+  public static @Nullable MemberAvailability successor(
       ClusterAvailability cluster, MemberAvailability leader) {
     return cluster.voters().stream()
         .filter(voter -> !voter.equals(leader) && voter.keepsUp())
         .filter(voter -> !DataCheck.isOutlier(cluster, voter))
-        .min(Comparator.comparing(voter -> voter.impairment() != null))
+        .min(
+            Comparator.comparingInt(StopJudge::peers)
+                .reversed()
+                .thenComparing(voter -> voter.impairment() != null))
         .orElse(null);
+  }
+
+  private static int peers(MemberAvailability voter) {
+    MemberAvailability.Links links = voter.links();
+    return links == null ? 0 : links.atMost();
   }
 }

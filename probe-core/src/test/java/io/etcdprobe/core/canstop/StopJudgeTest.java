@@ -120,8 +120,8 @@ class StopJudgeTest {
         "SERVING SERVING SERVING | m2 | " + YES,
         "SERVING SERVING SERVING | m1 | "
             + YES
-            + "; it is the leader -> To avoid an election, move the leadership to m2 first:"
-            + " `etcdctl --endpoints http://m1:2379 move-leader a2`",
+            + "; it is the leader -> To move the leadership to m2 before the stop, add"
+            + " --move-leader.",
         "SERVING SERVING DOWN | m2 | no; 1 of 3 voters would remain (quorum is 2), because"
             + " m3 is not responding",
         "SERVING SERVING DOWN | m3 | " + YES,
@@ -150,8 +150,16 @@ class StopJudgeTest {
         .isEqualTo(YES + "; writes will depend on m2 (disk slow)");
     assertThat(judge(cluster, "m2", "restart")).isEqualTo(YES);
     assertThat(judge(cluster, "m1", "restart"))
-        .endsWith(
-            "move the leadership to m3 first: `etcdctl --endpoints http://m1:2379 move-leader a3`");
+        .endsWith("To move the leadership to m3 before the stop, add --move-leader.");
+  }
+
+  @Test
+  void prefersASuccessorThatReachesMorePeers() {
+    ClusterAvailability cluster =
+        change(
+            healthy(5), "m2", "links", new MemberAvailability.Links(1, 1, List.of(), Instant.MAX));
+
+    assertThat(judge(cluster, "m1", "restart")).startsWith("yes").contains("leadership to m3");
   }
 
   @Test

@@ -63,9 +63,7 @@ class StopTextTest {
                 "To check it, run this command with sudo on m1."),
             StopReason.note(
                 "it is the leader",
-                "To avoid an election, move the leadership to m2 first (add your TLS flags):"
-                    + " `etcdctl --endpoints https://control-plane-1.example.com:2379 move-leader"
-                    + " 91bc3c398fb3c146`")));
+                "To move the leadership to m2 before the stop, add --move-leader.")));
   }
 
   @Test

@@ -1,0 +1,134 @@
+package io.etcdprobe.cli.canstop;
+
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopJudge;
+import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.watch.live.loop.MemberSource;
+import io.etcdprobe.watch.live.loop.MemberSources;
+import java.net.URI;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the leadership away from the member that is to be stopped. It sends at most one request,
+ * because the leader rejects writes during each attempt.
+ */
+final class Handover {
+
+  /** Sends the MoveLeader request. */
+  interface Request {
+    /** Returns the error, or null once the target leads. */
+    @Nullable ReadError send(URI leader, String targetId);
+  }
+
+  private final Request request;
+
+  /** The name of the member that took over; null before a successful move. */
+  private @Nullable String movedTo;
+
+  private boolean failed;
+
+  Handover(Request request) {
+    this.request = request;
+  }
+
+  /** Returns a handover that asks the real leader. */
+  static Handover through(MemberSources sources) {
+    return new Handover((leader, targetId) -> {
+      try (MemberSource source = sources.source(leader)) {
+        return source.moveLeader(targetId).error();
+      }
+    });
+  }
+
+  /** Returns whether the answer is a yes for a member that still has to hand over. */
+  boolean needed(StopAnswer answer, WatchReport report) {
+    return answer.allowed() && leader(answer, report) != null;
+  }
+
+  /** Returns whether waiting is useless, because the one request failed or did not last. */
+  boolean exhausted(StopAnswer answer, WatchReport report) {
+    return failed || (movedTo != null && leader(answer, report) != null);
+  }
+
+  /** Withdraws a yes for a leader that cannot hand over, or that has already done so. */
+  StopAnswer check(StopAnswer answer, WatchReport report) {
+    if (!needed(answer, report)) {
+      return answer;
+    }
+    if (movedTo != null) {
+      return answer.with(StopReason.unknown("it is the leader again", null));
+    }
+    return answer.successor() != null
+        ? answer
+        : answer.with(
+            StopReason.no(
+                "it is the leader, and no other voter is able to take over",
+                "To go ahead while it leads, remove --move-leader."));
+  }
+
+  /**
+   * Asks the leader to hand over to its successor.
+   *
+   * @param yes an answer for which a handover is {@link #needed} and that passed {@link #check}
+   * @return the same answer, or an unknown one if the request failed
+   */
+  StopAnswer move(StopAnswer yes, WatchReport report) {
+    MemberAvailability successor =
+        Objects.requireNonNull(
+            StopJudge.successor(
+                Objects.requireNonNull(report.availability()),
+                Objects.requireNonNull(leader(yes, report))));
+    String endpoint =
+        report.members().stream()
+            .filter(member -> member.reachable() && member.id().equals(yes.id()))
+            .map(MemberReport::endpoint)
+            .findFirst()
+            .orElse(null);
+    if (endpoint == null) {
+      return fail(yes, successor, "its client URL is not reachable from here", null);
+    }
+    ReadError error = request.send(URI.create(endpoint), Objects.requireNonNull(successor.id()));
+    if (error != null) {
+      return fail(
+          yes,
+          successor,
+          error.textWithout(endpoint),
+          error.refusal() ? "Log in as a user with the root role, or remove --move-leader." : null);
+    }
+    movedTo = successor.name();
+    return yes;
+  }
+
+  /** Adds the move to the final answer. It has the answer's verdict, so that it is always shown. */
+  StopAnswer reported(StopAnswer answer) {
+    return movedTo == null
+        ? answer
+        : answer.with(
+            new StopReason(answer.verdict(), "the leadership was moved to " + movedTo, null));
+  }
+
+  private StopAnswer fail(
+      StopAnswer yes, MemberAvailability successor, String why, @Nullable String advice) {
+    failed = true;
+    return yes.with(
+        StopReason.unknown(
+            "moving the leadership to " + successor.name() + " failed: " + why, advice));
+  }
+
+  /** Returns the member of the answer if it leads, and null otherwise. */
+  private static @Nullable MemberAvailability leader(StopAnswer answer, WatchReport report) {
+    ClusterAvailability cluster = report.availability();
+    return cluster == null
+        ? null
+        : cluster.members().stream()
+            .filter(member -> member.leader() && Objects.equals(member.id(), answer.id()))
+            .findFirst()
+            .orElse(null);
+  }
+}

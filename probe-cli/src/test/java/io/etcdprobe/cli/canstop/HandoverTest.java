@@ -1,0 +1,141 @@
+package io.etcdprobe.cli.canstop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.watch.member.ReadError;
+import io.etcdprobe.export.text.canstop.StopText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code can-stop --move-leader} on scripted reports. */
+class HandoverTest {
+
+  private static final Duration WAIT = Duration.ofSeconds(40);
+
+  private final ScriptedReports reports = new ScriptedReports();
+  private final List<String> requests = new ArrayList<>();
+  private @Nullable ReadError error;
+  private long movedAt = Long.MAX_VALUE / 2;
+
+  /** The readings show the new leader one second after the move. */
+  @BeforeEach
+  void script() {
+    reports.leader = time -> time < movedAt + 1000 ? "1" : "2";
+    reports.handover =
+        new Handover((leader, target) -> {
+          requests.add(leader + " " + target);
+          movedAt = error == null ? reports.millis : movedAt;
+          return error;
+        });
+  }
+
+  private String ask(String member, Duration wait) throws Exception {
+    return StopText.line(reports.gate(member).await(wait));
+  }
+
+  @Test
+  void saysYesThreeSecondsAfterTheReadingsShowTheNewLeader() throws Exception {
+    StopAnswer answer = reports.gate("m1").await(Duration.ZERO);
+
+    assertThat(answer.allowed()).isTrue();
+    assertThat(answer.reasons())
+        .extracting(StopReason::text)
+        .contains("the leadership was moved to m2")
+        .doesNotContain("it is the leader");
+    assertThat(requests).containsExactly("http://m1:2379 2");
+    assertThat(reports.millis).isEqualTo(movedAt + 4000);
+  }
+
+  @Test
+  void doesNothingForAFollower() throws Exception {
+    assertThat(ask("m2", Duration.ZERO)).startsWith("yes");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void doesNotMoveOnANo() throws Exception {
+    reports.third = time -> ServingState.DOWN;
+
+    assertThat(ask("m1", WAIT)).startsWith("no");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void doesNotMoveOnAnUnknown() throws Exception {
+    reports.thirdReadAt = time -> 0;
+
+    assertThat(ask("m1", Duration.ZERO)).startsWith("unknown");
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void waitsForAYesBeforeItMoves() throws Exception {
+    reports.third = time -> time < 10_000 ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m1", WAIT)).startsWith("yes");
+    assertThat(movedAt).isEqualTo(13_000);
+  }
+
+  @Test
+  void reportsTheMoveIfTheAnswerThenChanges() throws Exception {
+    reports.third = time -> time > movedAt ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m1", Duration.ZERO))
+        .startsWith("no")
+        .endsWith("m3 is not responding; the leadership was moved to m2");
+  }
+
+  @Test
+  void keepsWaitingAfterTheMove() throws Exception {
+    reports.third =
+        time -> time > movedAt && time < 20_000 ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m1", WAIT)).startsWith("yes");
+    assertThat(requests).hasSize(1);
+  }
+
+  @Test
+  void doesNotRepeatARequestThatTimedOut() throws Exception {
+    error = new ReadError(ReadError.Kind.TIMEOUT, "no handover within 10s");
+
+    assertThat(ask("m1", WAIT))
+        .isEqualTo("unknown: m1: moving the leadership to m2 failed: no handover within 10s");
+    assertThat(requests).hasSize(1);
+    assertThat(reports.millis).isEqualTo(5000);
+  }
+
+  @Test
+  void namesTheRoleIfTheRequestIsRefused() throws Exception {
+    error = new ReadError(ReadError.Kind.FORBIDDEN, "permission denied");
+
+    assertThat(ask("m1", WAIT)).startsWith("unknown").contains("a user with the root role");
+  }
+
+  @Test
+  void givesUpIfTheLeadershipComesBack() throws Exception {
+    reports.leader = time -> time > movedAt && time < movedAt + 2000 ? "2" : "1";
+
+    assertThat(ask("m1", WAIT))
+        .isEqualTo("unknown: m1: it is the leader again; the leadership was moved to m2");
+    assertThat(requests).hasSize(1);
+    assertThat(reports.millis).isLessThan(WAIT.toMillis());
+  }
+
+  @Test
+  void saysNoWithoutASuccessor() throws Exception {
+    reports.purpose = StopPurpose.parse("defrag");
+    reports.slowFollowers = true;
+
+    assertThat(ask("m1", Duration.ZERO))
+        .startsWith("no: m1: it is the leader, and no other voter is able to take over.");
+    assertThat(requests).isEmpty();
+  }
+}
