@@ -7,6 +7,7 @@ import io.etcdprobe.watch.live.loop.ProtectOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /** The settings of {@code --protect}, for {@code sidecar} and {@code watch}. */
 public final class ProtectSettings {
@@ -28,23 +29,45 @@ public final class ProtectSettings {
 
   static final List<Setting<?>> SETTINGS = List.of(PROTECT, STATE_DIR);
 
+  private static final String NEEDS_WRITES =
+      "needs the test writes to see whether a move helps. Remove no-writes.";
+
   private ProtectSettings() {}
 
-  static ProtectOptions read(SettingReader reader) {
-    return new ProtectOptions(reader.require(PROTECT), reader.require(STATE_DIR));
+  static ProtectOptions read(SettingReader reader, boolean writes) {
+    ProtectOptions options = new ProtectOptions(reader.require(PROTECT), reader.require(STATE_DIR));
+    if (options.mode() != Protection.Mode.OFF && !writes) {
+      reader.add(PROTECT, NEEDS_WRITES);
+    }
+    return options;
+  }
+
+  /**
+   * Reads the options of a command other than the sidecar.
+   *
+   * @param writes whether test writes are sent
+   * @throws UsageException if a value is invalid, or protection cannot work with these options
+   */
+  public static ProtectOptions of(SettingOptions given, boolean writes) throws UsageException {
+    ProtectOptions options =
+        new ProtectOptions(
+            Objects.requireNonNull(given.get(PROTECT)),
+            Objects.requireNonNull(given.get(STATE_DIR)));
+    if (options.mode() != Protection.Mode.OFF && !writes) {
+      throw new UsageException("--protect: " + NEEDS_WRITES);
+    }
+    if (options.mode() == Protection.Mode.OFF && given.given().containsKey(STATE_DIR)) {
+      throw new UsageException("--state-dir needs --protect on.");
+    }
+    return options;
   }
 
   /**
    * Creates the state directory if it is needed.
    *
-   * @param writes whether test writes are sent
-   * @throws UsageException if protection cannot work with these options
+   * @throws UsageException if it cannot be written
    */
-  public static void prepare(ProtectOptions options, boolean writes) throws UsageException {
-    if (options.mode() != Protection.Mode.OFF && !writes) {
-      throw new UsageException(
-          "--protect needs the test writes to see whether a move helps. Remove --no-writes.");
-    }
+  public static void prepare(ProtectOptions options) throws UsageException {
     try {
       options.prepare();
     } catch (IOException refused) {

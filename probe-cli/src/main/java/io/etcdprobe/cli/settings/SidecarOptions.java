@@ -40,12 +40,13 @@ public record SidecarOptions(
    */
   public static SidecarOptions of(Settings settings) throws FaultsException {
     SettingReader reader = new SettingReader(settings);
+    ClusterOptions cluster = ClusterOptions.read(reader, settings);
     SidecarOptions options =
         new SidecarOptions(
-            ClusterOptions.read(reader, settings),
+            cluster,
             ProbeOptions.read(reader),
             OutputOptions.read(reader),
-            ProtectSettings.read(reader),
+            ProtectSettings.read(reader, cluster.canary().written()),
             FleetOptions.read(reader));
     if (options.fleet.clusters() != null) {
       refuseOthers(settings, reader);

@@ -279,7 +279,7 @@ final class SidecarComponents implements AutoCloseable {
   }
 
   private WatchedCluster watch(SidecarOptions wanted) throws UsageException {
-    ProtectSettings.prepare(wanted.protect(), wanted.cluster().canary().written());
+    ProtectSettings.prepare(wanted.protect());
     WatchedCluster started = WatchedCluster.start(wanted.cluster(), host);
     started.watch().protect(wanted.protect(), true, what -> log.write("protect", what));
     started.watch().whenUnusual(timer::wake);

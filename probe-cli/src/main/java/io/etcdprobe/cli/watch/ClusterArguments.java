@@ -46,6 +46,10 @@ public final class ClusterArguments {
     return timing;
   }
 
+  boolean writes() {
+    return !cluster.isOn(ClusterOptions.NO_WRITES);
+  }
+
   boolean namesKeys() throws UsageException {
     return !cluster.isOn(ClusterOptions.NO_KEYS);
   }
@@ -57,9 +61,7 @@ public final class ClusterArguments {
     return new WatchOptions(
         endpoints,
         interval,
-        new Canary(
-            Objects.requireNonNull(cluster.get(ClusterOptions.CANARY_KEY)),
-            !cluster.isOn(ClusterOptions.NO_WRITES)),
+        new Canary(Objects.requireNonNull(cluster.get(ClusterOptions.CANARY_KEY)), writes()),
         !cluster.isOn(ClusterOptions.NO_DISCOVER),
         timing.orNull());
   }

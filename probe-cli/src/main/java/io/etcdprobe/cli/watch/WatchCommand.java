@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -203,10 +202,7 @@ public final class WatchCommand extends ProbeCommand {
     if (interval.compareTo(WatchOptions.LONGEST_INTERVAL) > 0) {
       throw new UsageException("--interval must be at most 8s, because older results are stale.");
     }
-    ProtectOptions protect =
-        new ProtectOptions(
-            Objects.requireNonNull(protection.get(ProtectSettings.PROTECT)),
-            Objects.requireNonNull(protection.get(ProtectSettings.STATE_DIR)));
+    ProtectOptions protect = ProtectSettings.of(protection, cluster.writes());
     Settings settings = cluster.settings();
     StopSignals.handle(stop::countDown, () -> {});
     try (WatchRecord kept = kept();
@@ -219,7 +215,7 @@ public final class WatchCommand extends ProbeCommand {
                 interval,
                 true);
         WatchOutput output = new WatchOutput(format.get(), display.style(), why, kept)) {
-      ProtectSettings.prepare(protect, live.writes());
+      ProtectSettings.prepare(protect);
       live.watch().protect(protect, false, what -> System.err.println("etcd-probe: " + what));
       AccessOptions.announce(settings);
       output.openScreen("", stop::countDown);

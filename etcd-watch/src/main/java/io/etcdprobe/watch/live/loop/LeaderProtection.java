@@ -75,14 +75,14 @@ final class LeaderProtection implements AutoCloseable {
     if (current == null) {
       return new Protector(options.mode(), ProtectionState.EMPTY).report();
     }
+    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos));
+    current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
     ReadResult<String> result = move == null ? null : move.latest();
     if (result != null) {
       move = null;
       ReadError error = result.error();
       current.finished(now, error == null ? null : error.textWithout("http"));
     }
-    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos));
-    current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
     if (current.attentive()) {
       quiet.hurry();
     }

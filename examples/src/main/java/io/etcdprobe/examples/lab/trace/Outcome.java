@@ -1,5 +1,6 @@
 package io.etcdprobe.examples.lab.trace;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.examples.lab.score.Expectation;
 import io.etcdprobe.examples.lab.score.ImpactVerdict;
@@ -7,6 +8,7 @@ import io.etcdprobe.examples.lab.score.Scoring;
 import io.etcdprobe.examples.lab.score.WatchdogLine;
 import io.etcdprobe.examples.lab.score.WatchdogReport;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,13 +29,23 @@ import org.jspecify.annotations.Nullable;
  * @param score the comparison with the ground truth
  * @param verdict the comparison with what Kubernetes clients felt; null if there were none
  * @param examples one finding for each wording that occurred, ignoring the numbers in it
+ * @param moves the leader moves that {@code --protect dry-run} would have made
+ * @param wrongMoves those of them that the ground truth does not justify
  */
 public record Outcome(
     String name,
     List<Period> periods,
     Scoring.Score score,
     @Nullable ImpactVerdict verdict,
-    List<Finding> examples) {
+    List<Finding> examples,
+    List<Move> moves,
+    List<Move> wrongMoves) {
+
+  private static final Set<Cause> DISK_OR_CPU =
+      Set.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
+
+  /** A leader move between two members, by their names. */
+  public record Move(long atNanos, String from, String to) {}
 
   /**
    * A time in which something was reported.
@@ -43,7 +55,11 @@ public record Outcome(
   public record Period(long fromNanos, long toNanos, String what) {}
 
   static Outcome of(
-      String name, GroundTruth truth, List<WatchdogLine> reports, List<Finding> examples) {
+      String name,
+      GroundTruth truth,
+      List<WatchdogLine> reports,
+      List<Finding> examples,
+      List<Move> moves) {
     List<Period> periods = new ArrayList<>();
     Map<String, Long> open = new HashMap<>();
     long last = 0;
@@ -77,7 +93,20 @@ public record Outcome(
                 truth.impact(),
                 truth.expectations(),
                 reports.stream().filter(line -> line.atNanos() <= truth.toNanos()).toList()),
-        examples);
+        examples,
+        moves,
+        moves.stream().filter(move -> !justified(move, truth)).toList());
+  }
+
+  /** A move is right if a disk or CPU fault was injected on its source, and none on its target. */
+  private static boolean justified(Move move, GroundTruth truth) {
+    Set<String> faulty =
+        truth.expectations().stream()
+            .filter(fault -> fault.fromNanos() <= move.atNanos())
+            .filter(fault -> !Collections.disjoint(fault.causes(), DISK_OR_CPU))
+            .map(fault -> String.valueOf(fault.member()))
+            .collect(Collectors.toSet());
+    return faulty.contains(move.from()) && !faulty.contains(move.to());
   }
 
   private static Set<String> reported(WatchdogReport report) {
@@ -107,10 +136,11 @@ public record Outcome(
     }
     score.wrong().forEach(blame -> mistakes.add("WRONG " + blame.member() + " " + blame.cause()));
     score.falsely().forEach(blame -> mistakes.add("FALSE " + blame.member() + " " + blame.cause()));
+    wrongMoves.forEach(move -> mistakes.add("WRONG MOVE " + move.from() + " " + move.to()));
     return mistakes;
   }
 
-  /** Returns the periods and the mistakes, one per line. */
+  /** Returns the periods, the moves and the mistakes, one per line. */
   public String text() {
     Stream<String> findings =
         periods.stream()
@@ -120,7 +150,12 @@ public record Outcome(
                         GroundTruth.seconds(period.fromNanos()),
                         GroundTruth.seconds(period.toNanos()),
                         period.what()));
-    return Stream.concat(findings, mistakes().stream())
+    Stream<String> protection =
+        moves.stream()
+            .map(move ->
+                "%6s %6s  protection would move %s to %s"
+                    .formatted(GroundTruth.seconds(move.atNanos()), "", move.from(), move.to()));
+    return Stream.concat(Stream.concat(findings, protection), mistakes().stream())
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

@@ -1,15 +1,23 @@
 package io.etcdprobe.examples.lab.trace;
 
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.ProtectionEvent;
+import io.etcdprobe.core.watch.protect.ProtectionState;
+import io.etcdprobe.core.watch.protect.Protector;
+import io.etcdprobe.core.watch.protect.Situation;
+import io.etcdprobe.core.watch.protect.SituationReader;
 import io.etcdprobe.examples.lab.score.WatchdogLine;
 import io.etcdprobe.examples.lab.score.WatchdogReport;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,16 +77,29 @@ public record TraceCase(Path trace) {
     }
     List<WatchdogLine> reports = new ArrayList<>();
     Map<String, Finding> examples = new TreeMap<>();
+    Protector protector = new Protector(Protection.Mode.DRY_RUN, ProtectionState.EMPTY);
+    Map<Long, Outcome.Move> moves = new TreeMap<>();
     try (Replay replay = new Replay(trace)) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
         reports.add(new WatchdogLine(step.elapsedNanos(), WatchdogReport.of(step.report())));
+        // A trace has no reads of the hold.
+        Instant now = Instant.EPOCH.plusNanos(step.elapsedNanos());
+        protector.update(SituationReader.read(step.evaluation(), now, Situation.Hold.NONE), null);
+        for (ProtectionEvent event : protector.report().events()) {
+          if (event.event() == ProtectionEvent.Kind.WOULD_MOVE) {
+            String target = Objects.requireNonNull(event.target());
+            moves.putIfAbsent(
+                event.sequence(), new Outcome.Move(step.elapsedNanos(), event.member(), target));
+          }
+        }
         for (Finding found : step.report().findings()) {
           examples.putIfAbsent(
               NUMBER.matcher(found.text() + found.impact() + found.advice()).replaceAll(""), found);
         }
       }
     }
-    return Outcome.of(name(), truth, reports, List.copyOf(examples.values()));
+    return Outcome.of(
+        name(), truth, reports, List.copyOf(examples.values()), List.copyOf(moves.values()));
   }
 
   private String[] parts() throws IOException {

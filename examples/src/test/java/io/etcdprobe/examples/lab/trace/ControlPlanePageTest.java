@@ -48,6 +48,7 @@ class ControlPlanePageTest {
                     "kubernetes-hang.1",
                     truth,
                     List.of(new WatchdogLine(19_000_000_000L, report)),
+                    List.of(),
                     List.of())));
 
     assertThat(page)

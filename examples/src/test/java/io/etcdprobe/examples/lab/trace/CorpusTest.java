@@ -109,6 +109,20 @@ class CorpusTest {
   }
 
   @Test
+  void protectionMovesOnlyFromAFaultyLeaderToAHealthyMember() {
+    assertThat(outcomes)
+        .allSatisfy(outcome -> assertThat(outcome.wrongMoves()).as(outcome.name()).isEmpty());
+  }
+
+  @Test
+  void protectionMovesEverySlowLeaderOfAControlPlane() {
+    assertThat(outcomes)
+        .filteredOn(outcome -> outcome.name().startsWith("kubernetes-slow-leader-"))
+        .isNotEmpty()
+        .allSatisfy(outcome -> assertThat(outcome.moves()).as(outcome.name()).isNotEmpty());
+  }
+
+  @Test
   void theScoreboardIsCurrent() {
     assertThat(TRACES.resolveSibling("scoreboard.md"))
         .as(REWRITE)

@@ -209,7 +209,7 @@ public final class ProtectionPolicy {
         && !situation.probeLate()
         && situation.voters() > 0
         && situation.votersExcept(member).stream()
-                .filter(other -> clearlyBetter(other, problem))
+                .filter(other -> other.obstacle() == null && clearlyBetter(other, problem))
                 .count()
             >= situation.quorum();
   }

@@ -183,10 +183,12 @@ public final class Protector {
           null);
       return;
     }
+    // A request that an election overtook has done no harm.
+    String next = requested == null ? " The leader changed anyway." : standDown(now);
     requested = null;
     review = null;
     String text = "Could not move the leadership from %s to %s: %s.".formatted(from, to, error);
-    add(now, Kind.FAILED, current, to, text + standDown(now), null);
+    add(now, Kind.FAILED, current, to, text + next, null);
     reported.add(new Reported(move.member().id(), Reason.STANDING_DOWN));
   }
 

@@ -28,7 +28,6 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -117,36 +116,69 @@ public final class SituationReader {
     return findings.stream().filter(found -> found.member().equals(member.name()));
   }
 
-  /** Findings stay open after their cause has gone, so the readings decide what still goes on. */
+  /**
+   * A finding starts with its first notice and stays open after its cause has gone. So the readings
+   * decide whether the problem has lasted, and whether it still goes on.
+   */
   private @Nullable Problem problem(MemberFacts state) {
     MemberWindow member = state.member();
-    Finding finding =
-        findingsOf(member)
-            .filter(found -> PROBLEMS.contains(found.cause()))
-            .min(Comparator.comparing(Finding::since))
-            .orElse(null);
-    if (finding == null) {
+    List<Finding> own =
+        findingsOf(member).filter(found -> PROBLEMS.contains(found.cause())).toList();
+    if (own.isEmpty()) {
       return null;
     }
-    boolean cpu = finding.cause() == Cause.CPU_STARVED;
-    Reason reason = cpu ? Reason.CPU : Reason.DISK;
-    boolean lasted =
-        !state.starting() && now - cluster.nanosAt(finding.since()) >= Thresholds.SUSTAINED_NANOS;
-    long hangNanos =
-        Math.max(WalHang.nanos(state, cluster), Lookback.unanswered(member.raft(), now));
-    boolean hanging = hangNanos > 0;
+    boolean disk = own.stream().anyMatch(found -> found.cause() != Cause.CPU_STARVED);
+    boolean cpu = own.stream().anyMatch(found -> found.cause() == Cause.CPU_STARVED);
+    long hang = Math.max(WalHang.nanos(state, cluster), Lookback.unanswered(member.raft(), now));
+    boolean started = !state.starting();
     if (cpu && state.lateness().always()) {
-      return new Problem(reason, Symptom.LATENESS, state.lateness().medianNanos(), lasted, hanging);
+      boolean lasted = own.stream().anyMatch(found -> old(cluster.nanosAt(found.since())));
+      return new Problem(
+          Reason.CPU,
+          Symptom.LATENESS,
+          state.lateness().medianNanos(),
+          started && lasted,
+          hang > 0);
     }
-    Buckets latest = cpu ? null : fsyncs(member, Thresholds.SETTLING_NANOS);
-    if (latest != null
-        && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1
-        && latest.mean() >= Thresholds.SLOW_FSYNC_MEAN_SECONDS) {
-      return new Problem(reason, Symptom.SLOW_FSYNC, nanos(latest.mean()), lasted, hanging);
+    Buckets latest = disk ? fsyncs(member, Thresholds.SETTLING_NANOS) : null;
+    if (latest != null && isSlow(latest) && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1) {
+      boolean lasted = earlierSteps(member).anyMatch(step -> isSlow(step.events()));
+      return new Problem(
+          Reason.DISK, Symptom.SLOW_FSYNC, nanos(latest.mean()), started && lasted, hang > 0);
     }
-    long stall = Math.max(hangNanos, longestStall(state));
-    boolean risky = stall >= cluster.timing(member).leadershipAtRiskNanos();
-    return new Problem(reason, Symptom.STALL, stall, lasted && risky, hanging);
+    return new Problem(
+        disk ? Reason.DISK : Reason.CPU,
+        Symptom.STALL,
+        Math.max(hang, longestStall(state)),
+        started && (hang >= Thresholds.SUSTAINED_NANOS || stalledEarlier(state)),
+        hang > 0);
+  }
+
+  private static boolean isSlow(Buckets fsyncs) {
+    return fsyncs.mean() >= Thresholds.SLOW_FSYNC_MEAN_SECONDS;
+  }
+
+  /** The five seconds since the stall give the other members time to show that they shared it. */
+  private boolean stalledEarlier(MemberFacts state) {
+    MemberWindow member = state.member();
+    long risky = cluster.timing(member).leadershipAtRiskNanos();
+    return state.recentPauses(now).stream()
+            .anyMatch(pause -> old(pause.toNanos()) && pause.aboutNanos() >= risky)
+        || earlierSteps(member)
+            .filter(step -> step.events().slowestAtMost() >= risky / 1e9)
+            .anyMatch(
+                step -> nanos(Lookback.slowest(member, EtcdMetric.WAL_FSYNC, now, step)) >= risky);
+  }
+
+  private Stream<Lookback.Step> earlierSteps(MemberWindow member) {
+    return Lookback.slowSteps(
+            member, EtcdMetric.WAL_FSYNC, now, Thresholds.EVENT_WINDOW_NANOS, WalSyncs.SLOW_SECONDS)
+        .stream()
+        .filter(step -> old(step.toNanos()));
+  }
+
+  private boolean old(long nanos) {
+    return now - nanos >= Thresholds.SUSTAINED_NANOS;
   }
 
   private @Nullable Delays delays(MemberFacts state) {

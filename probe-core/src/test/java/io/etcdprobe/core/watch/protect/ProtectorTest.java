@@ -1,0 +1,425 @@
+package io.etcdprobe.core.watch.protect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Protection.Mode;
+import io.etcdprobe.core.finding.ProtectionEvent;
+import io.etcdprobe.core.finding.ProtectionEvent.Kind;
+import io.etcdprobe.core.finding.ProtectionEvent.Reason;
+import io.etcdprobe.core.watch.protect.Situation.Delays;
+import io.etcdprobe.core.watch.protect.Situation.Hold;
+import io.etcdprobe.core.watch.protect.Situation.Member;
+import io.etcdprobe.core.watch.protect.Situation.Problem;
+import io.etcdprobe.core.watch.protect.Situation.Symptom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Scripted situations, one per second. A member's ID is its name. */
+class ProtectorTest {
+
+  private static final long MILLI = 1_000_000;
+  private static final Problem SLOW =
+      new Problem(Reason.DISK, Symptom.SLOW_FSYNC, 200 * MILLI, true, false);
+  private static final Problem STALL =
+      new Problem(Reason.DISK, Symptom.STALL, 2000 * MILLI, true, false);
+
+  /** A member whose readings a test changes. */
+  private static final class Node {
+    @Nullable Problem problem;
+    @Nullable Delays delays = new Delays(MILLI, MILLI, 0);
+    @Nullable String obstacle;
+    boolean learner;
+    int heard = 2;
+    Set<String> unheard = Set.of();
+  }
+
+  private final Node m1 = new Node();
+  private final Node m2 = new Node();
+  private final Node m3 = new Node();
+  private final Map<String, Node> nodes = new TreeMap<>(Map.of("m1", m1, "m2", m2, "m3", m3));
+  private final List<ProtectionEvent> events = new ArrayList<>();
+  private Protector protector = new Protector(Mode.ON, ProtectionState.EMPTY);
+  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  private String leader = "m1";
+  private long term = 2;
+  private long writeNanos = 400 * MILLI;
+  private boolean late;
+  private boolean planned;
+  private Hold hold = Hold.NONE;
+  private @Nullable String local;
+
+  /** Runs until a move is requested, and returns its target; null if there is none in this time. */
+  private @Nullable String run(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      now = now.plusSeconds(1);
+      List<Member> members = new ArrayList<>();
+      nodes.forEach((id, node) ->
+          members.add(
+              new Member(
+                  id,
+                  id,
+                  node.learner,
+                  node.problem,
+                  node.delays,
+                  node.obstacle,
+                  node.heard,
+                  node.unheard,
+                  List.of(writeNanos))));
+      int voters = (int) members.stream().filter(member -> !member.learner()).count();
+      Decision move =
+          protector
+              .update(new Situation(now, leader, term, voters, members, late, planned, hold), local)
+              .orElse(null);
+      collect();
+      if (move != null) {
+        return Objects.requireNonNull(move.target()).id();
+      }
+    }
+    return null;
+  }
+
+  private void collect() {
+    protector.report().events().stream()
+        .filter(event -> !events.contains(event))
+        .forEach(events::add);
+  }
+
+  private void elect(String member) {
+    leader = member;
+    term++;
+  }
+
+  private void finish(@Nullable String error) {
+    protector.finished(now, error);
+    collect();
+  }
+
+  /** Lets protection move the leadership from a slow m1 to m2, which helps. */
+  private void moveFromSlowLeader() {
+    m1.problem = SLOW;
+    assertThat(run(1)).isEqualTo("m2");
+    elect("m2");
+    finish(null);
+    writeNanos = 5 * MILLI;
+  }
+
+  private void assertStays(Reason reason, String words) {
+    assertThat(run(60)).isNull();
+    assertThat(events)
+        .singleElement()
+        .satisfies(event -> {
+          assertThat(event.event()).isEqualTo(Kind.NOT_MOVING);
+          assertThat(event.reason()).isEqualTo(reason);
+          assertThat(event.text()).contains(words);
+        });
+  }
+
+  @Test
+  void movesOnceAndReportsTheLatencyBeforeAndAfter() {
+    moveFromSlowLeader();
+
+    assertThat(run(600)).isNull();
+    assertThat(events)
+        .extracting(ProtectionEvent::text)
+        .containsExactly(
+            "Moving the leadership to m2, because m1 has a slow disk (fsync takes 200ms). Writes"
+                + " through the other members take 400ms.",
+            "Moved the leadership from m1 to m2.",
+            "After the move from m1 to m2, writes take 5ms (400ms before).");
+    assertThat(events.getLast().writeBeforeNanos()).isEqualTo(400 * MILLI);
+    assertThat(events.getLast().writeAfterNanos()).isEqualTo(5 * MILLI);
+    assertThat(protector.report().recovering()).containsExactly("m1");
+    assertThat(protector.attentive()).isFalse();
+  }
+
+  @Test
+  void picksTheVoterWithTheFastestDisk() {
+    m1.problem = SLOW;
+    m2.delays = new Delays(3 * MILLI, 3 * MILLI, 0);
+
+    assertThat(run(1)).isEqualTo("m3");
+  }
+
+  @Test
+  void aDryRunSaysOnceWhatItWouldDo() {
+    protector = new Protector(Mode.DRY_RUN, ProtectionState.EMPTY);
+    m1.problem = SLOW;
+
+    assertThat(run(60)).isNull();
+    assertThat(events)
+        .singleElement()
+        .extracting(ProtectionEvent::text)
+        .asString()
+        .startsWith("Would move the leadership to m2");
+  }
+
+  @Test
+  void waitsUntilAProblemIsConfirmed() {
+    m1.problem = new Problem(Reason.DISK, Symptom.SLOW_FSYNC, 200 * MILLI, false, false);
+
+    assertThat(run(60)).isNull();
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void staysWhenAFollowerIsTheCause() {
+    m3.problem = SLOW;
+    assertStays(Reason.FOLLOWER, "m3 has a slow disk");
+    assertThat(events.getFirst().writeBeforeNanos()).isEqualTo(400 * MILLI);
+  }
+
+  @Test
+  void staysWhenTheOthersAreNotClearlyFaster() {
+    m1.problem = SLOW;
+    m2.delays = new Delays(100 * MILLI, 100 * MILLI, 0);
+    m3.delays = m2.delays;
+
+    assertStays(Reason.NO_TARGET, "m2 is not clearly faster, m3 is not clearly faster");
+    assertThat(protector.report().recovering()).isEmpty();
+  }
+
+  @Test
+  void staysWhenTheQuorumWouldStillNeedTheSickMember() {
+    m1.problem = SLOW;
+    m3.obstacle = "is not caught up";
+    assertStays(Reason.NO_TARGET, "m3 is not caught up");
+  }
+
+  @Test
+  void staysWhenTheFollowersCannotReachEachOther() {
+    m1.problem = SLOW;
+    m2.heard = 1;
+    m3.heard = 1;
+    m2.unheard = Set.of("m3");
+    m3.unheard = Set.of("m2");
+    assertStays(Reason.NO_TARGET, "cannot reach each other");
+  }
+
+  @Test
+  void staysWithoutProofOfTheLinkBetweenTheFollowers() {
+    m1.problem = SLOW;
+    m2.heard = 1;
+    m3.heard = 1;
+    assertStays(Reason.INCOMPLETE, "not verified");
+  }
+
+  @Test
+  void staysWithoutTheMetricsOfAVoter() {
+    m1.problem = SLOW;
+    m3.delays = null;
+    assertStays(Reason.INCOMPLETE, "m3 has no recent disk metrics");
+  }
+
+  @Test
+  void staysWhileTheProbeIsLate() {
+    m1.problem = SLOW;
+    late = true;
+    assertStays(Reason.PROBE_LATE, "etcd-probe itself was late");
+  }
+
+  @Test
+  void staysWhileTheLeaderHangs() {
+    m1.problem = new Problem(Reason.DISK, Symptom.STALL, 6000 * MILLI, true, true);
+    assertStays(Reason.LEADER_HANGS, "cannot hand over");
+  }
+
+  @Test
+  void staysUntilAHoldIsReleased() {
+    m1.problem = SLOW;
+    hold = Hold.PENDING;
+    assertThat(run(5)).isNull();
+    hold = Hold.ACTIVE;
+    assertStays(Reason.HOLD, "can-stop --hold");
+
+    hold = Hold.NONE;
+    assertThat(run(1)).isEqualTo("m2");
+  }
+
+  @Test
+  void staysWhenTheHoldIsUnreadable() {
+    m1.problem = SLOW;
+    hold = Hold.UNREADABLE;
+    assertStays(Reason.INCOMPLETE, "etcd-probe/hold");
+  }
+
+  @Test
+  void staysInAClusterOfTwo() {
+    m1.problem = SLOW;
+    nodes.remove("m3");
+    assertStays(Reason.SMALL_CLUSTER, "two voters");
+  }
+
+  @Test
+  void neverPicksALearner() {
+    m1.problem = SLOW;
+    m2.learner = true;
+    nodes.remove("m3");
+    assertStays(Reason.SMALL_CLUSTER, "it is the only voter, and a learner cannot lead");
+  }
+
+  @Test
+  void aFollowersSidecarLeavesTheMoveToTheLeaders() {
+    m1.problem = SLOW;
+    local = "m2";
+    assertStays(Reason.OTHER_SIDECAR, "only the sidecar on the leader's node acts");
+  }
+
+  @Test
+  void doesNotMoveALeaderWhoseProblemHasPassed() {
+    m1.problem = SLOW;
+    hold = Hold.ACTIVE;
+    run(5);
+    m1.problem = null;
+    hold = Hold.NONE;
+
+    assertThat(run(60)).isNull();
+  }
+
+  @Test
+  void movesAMemberThatIsReelectedDuringItsRecoveryPeriodOnly() {
+    moveFromSlowLeader();
+    m1.problem = null;
+    run(60);
+    elect("m1");
+
+    assertThat(run(2)).isEqualTo("m2");
+    assertThat(events.getLast().reason()).isEqualTo(Reason.REELECTED);
+
+    elect("m2");
+    finish(null);
+    run(600);
+    elect("m1");
+    assertThat(run(60)).isNull();
+  }
+
+  @Test
+  void aStallThatCausedAnElectionStartsARecoveryPeriod() {
+    run(1);
+    elect("m2");
+    run(5);
+    m1.problem = STALL;
+    run(15);
+    m1.problem = null;
+    run(20);
+    elect("m1");
+
+    assertThat(run(2)).isEqualTo("m2");
+  }
+
+  @Test
+  void waitsThirtySecondsAfterTheLastMove() {
+    moveFromSlowLeader();
+    m1.problem = null;
+    run(5);
+    elect("m1");
+
+    assertThat(run(25)).isNull();
+    assertThat(events).extracting(ProtectionEvent::reason).contains(Reason.TOO_SOON);
+    assertThat(run(1)).isEqualTo("m2");
+  }
+
+  @Test
+  void doesNotMoveBackToARecoveringMember() {
+    moveFromSlowLeader();
+    m1.problem = null;
+    run(60);
+    m2.problem = SLOW;
+
+    assertThat(run(60)).isNull();
+    assertThat(events.getLast().text()).contains("m1 is in its recovery period");
+  }
+
+  @Test
+  void countsTheLeaderChangesThatHappenedDuringARestart() {
+    run(1);
+    protector = new Protector(Mode.ON, protector.state());
+    term += 12;
+    m1.problem = SLOW;
+    assertStays(Reason.BUDGET, "12 times in the last hour");
+
+    assertThat(run(3540)).isNull();
+    assertThat(run(1)).isEqualTo("m2");
+  }
+
+  @Test
+  void oneElectionWithManyTermsDoesNotUseUpTheBudget() {
+    run(1);
+    term += 60;
+    run(1);
+
+    assertThat(protector.report().budgetLeft()).isEqualTo(10);
+  }
+
+  @Test
+  void standsDownAfterAFailedRequestAlsoAcrossARestart() {
+    m1.problem = SLOW;
+    run(1);
+    assertThat(run(10)).as("while the request is in progress").isNull();
+    finish("permission denied");
+
+    assertThat(run(300)).isNull();
+    assertThat(events).extracting(ProtectionEvent::event).containsExactly(Kind.MOVING, Kind.FAILED);
+    assertThat(events.getLast().text())
+        .isEqualTo(
+            "Could not move the leadership from m1 to m2: permission denied. Protection stands down"
+                + " for 10m.");
+    protector = new Protector(Mode.ON, protector.state());
+    assertThat(run(299)).isNull();
+    assertThat(run(1)).isEqualTo("m2");
+  }
+
+  @Test
+  void doesNotStandDownWhenAnElectionOvertookTheRequest() {
+    m1.problem = SLOW;
+    run(1);
+    elect("m3");
+    run(1);
+    finish("not leader");
+
+    assertThat(events.getLast().text()).endsWith("The leader changed anyway.");
+    assertThat(protector.report().standingDownUntil()).isNull();
+  }
+
+  @Test
+  void standsDownWhenAMoveDidNotHelp() {
+    moveFromSlowLeader();
+    writeNanos = 350 * MILLI;
+    run(11);
+
+    assertThat(events.getLast().event()).isEqualTo(Kind.DID_NOT_HELP);
+    assertThat(protector.report().standingDownUntil()).isEqualTo(now.plusSeconds(600));
+  }
+
+  @Test
+  void theNewLeadersSidecarStandsDownTooButNotAfterAnElection() {
+    local = "m2";
+    m1.problem = SLOW;
+    run(5);
+    elect("m2");
+    run(11);
+    assertThat(protector.report().standingDownUntil()).isNull();
+
+    elect("m1");
+    run(5);
+    elect("m2");
+    planned = true;
+    run(11);
+    assertThat(protector.report().standingDownUntil()).isNotNull();
+  }
+
+  @Test
+  void savedTimesInTheFutureDoNotBlockItForLonger() {
+    protector = new Protector(Mode.ON, ProtectionState.EMPTY.standingDown(now.plusSeconds(86_400)));
+    m1.problem = SLOW;
+
+    assertThat(run(600)).isNull();
+    assertThat(run(1)).isEqualTo("m2");
+  }
+}
