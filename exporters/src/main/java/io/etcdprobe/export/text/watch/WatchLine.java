@@ -180,17 +180,18 @@ public final class WatchLine {
     String title = Headline.title(finding);
     String text = " - " + finding.text() + ".";
     String impact = sentence("Impact", finding.impact());
+    String next = sentence("Next", finding.advice());
     String key = " [" + finding.cause().key() + "]";
     boolean notable = finding.severity() != Severity.INFO;
     return switch (event.event()) {
-      case BEGAN ->
-          new Change(
-              label, title, text + impact + sentence("Next", finding.advice()) + key, notable);
+      case BEGAN -> new Change(label, title, text + impact + next + key, notable);
       case WORSE, BETTER ->
           new Change(
               label,
               title + " (was " + Objects.requireNonNull(event.severityBefore()).key() + ")",
-              text + impact + key,
+              // The advice often changes with the severity, such as when a slow disk starts to
+              // hang.
+              text + impact + (event.event() == FindingEvent.Kind.WORSE ? next : "") + key,
               true);
       case ATTRIBUTED -> new Change(label, title + " (update)", text + key, false);
       case ENDED ->

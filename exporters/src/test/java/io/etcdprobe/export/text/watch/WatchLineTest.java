@@ -96,7 +96,7 @@ class WatchLineTest {
 
     assertThat(WatchLine.changes(warned, critical))
         .containsExactly(
-            AT + "CRITICAL m1: " + Cause.QUOTA.text() + " (was warning) - 99%. [quota]");
+            AT + "CRITICAL m1: " + Cause.QUOTA.text() + " (was warning) - 99%. Next: Act. [quota]");
     assertThat(WatchLine.changes(critical, warned))
         .containsExactly(
             AT + "WARNING m1: " + Cause.QUOTA.text() + " (was critical) - 91%. [quota]");

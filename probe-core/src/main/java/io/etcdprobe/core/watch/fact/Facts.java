@@ -68,6 +68,11 @@ public record Facts(
     return (!member.learner() && quorum.margin() <= 0) || apiServers.onlyOn(member);
   }
 
+  /** Returns whether the other serving voters are a quorum. */
+  public boolean hasQuorumWithout(MemberWindow member) {
+    return quorum.margin() >= (Quorum.serves(of(member), window) ? 1 : 0);
+  }
+
   /** Returns the facts of a member of the window. */
   public MemberFacts of(MemberWindow member) {
     return members.stream().filter(facts -> facts.member().is(member)).findFirst().orElseThrow();

@@ -29,7 +29,8 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
         cluster.membership().known());
   }
 
-  private static boolean serves(MemberFacts facts, ClusterWindow cluster) {
+  /** Returns whether a watched member counts in {@link #serving}. */
+  static boolean serves(MemberFacts facts, ClusterWindow cluster) {
     MemberWindow member = facts.member();
     boolean answers =
         Lookback.fresh(member.raft(), cluster.nowNanos()) != null

@@ -64,6 +64,8 @@ class AdviceTest {
     assertThat(only(leader().healthy(18), slow(follower("m2")), follower("m3").healthy(18)))
         .extracting(Suspicion::advice)
         .asString()
+        .as("a leader move does not help a slow follower")
+        .doesNotContain("leader")
         .endsWith(measure);
     assertThat(only(slow(leader()))).extracting(Suspicion::advice).asString().endsWith(measure);
   }

@@ -4,17 +4,15 @@ import io.etcdprobe.core.common.latency.FigureText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.member.EtcdMetric;
-import io.etcdprobe.core.watch.rule.Advice;
+import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +39,6 @@ public final class DiskHangRule implements MemberRule {
     boolean led = leads || member.ledBetween(now - nanos - Lookback.SECOND, now);
     Severity severity =
         StallSeverity.of(member, cluster).severity(new StallSeverity.Stalls(nanos / 1e9, 1, led));
-    // After some seconds it no longer counts as serving.
-    int hanging = LaggingMembers.standsStill(member.id(), cluster) ? 0 : 1;
-    boolean spare =
-        facts.quorum().margin() - hanging >= 0 && othersServed(member, cluster, now - nanos);
     return Suspicion.of(member, Cause.DISK_STALL, severity)
         .text(
             "a WAL write has hung for "
@@ -53,25 +47,8 @@ public final class DiskHangRule implements MemberRule {
                 + ", so its clients wait instead of failing over")
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
-            spare
-                ? ("Check on %s whether it can be stopped: %s. If so, stop etcd so that its clients"
-                        + " fail over, and look for disk errors: `sudo dmesg | tail`")
-                    .formatted(member.name(), Advice.canStop(member.name()))
-                : "Do not stop any member now. " + Cause.WRITES_STALLED.advice(member.name()));
-  }
-
-  /**
-   * Returns whether a request through another member succeeded while the write was seen to hang.
-   */
-  private static boolean othersServed(MemberWindow member, ClusterWindow cluster, long fromNanos) {
-    long toNanos = member.metrics().getLast().startNanos();
-    return cluster.members().stream()
-        .filter(other -> !other.is(member))
-        .flatMap(other ->
-            Stream.concat(other.canary().puts().stream(), other.canary().linearizable().stream()))
-        .anyMatch(request ->
-            request.ok()
-                && request.startNanos() - fromNanos >= 0
-                && toNanos - request.endNanos() >= 0);
+            Failover.advice(member, facts, now - nanos, member.metrics().getLast().startNanos())
+                .orElse(
+                    "Do not stop any member now. " + Cause.WRITES_STALLED.advice(member.name())));
   }
 }

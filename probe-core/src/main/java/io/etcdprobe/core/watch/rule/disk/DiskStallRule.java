@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.TimingText;
 import io.etcdprobe.core.watch.member.EtcdMetric;
 import io.etcdprobe.core.watch.rule.Advice;
+import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -24,6 +25,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,6 +142,12 @@ public final class DiskStallRule implements MemberRule {
             Thresholds.EVENT_WINDOW_NANOS);
     DiskProbeReport probe = member.local().probe();
     boolean hangs = byProbe && probe != null && probe.underWayNanos() >= longest * 1e9;
+    long now = cluster.nowNanos();
+    Optional<String> failover =
+        hangs && scale.risky(longest)
+            ? Failover.advice(member, facts, now - Math.round(longest * 1e9), now)
+            : Optional.empty();
+    boolean hopeless = lateStalls >= Thresholds.MANY_EVENTS && scale.risky(longest);
     Suspicion stall =
         Suspicion.of(member, Cause.DISK_STALL, scale.severity(stalls))
             .text(
@@ -161,9 +169,7 @@ public final class DiskStallRule implements MemberRule {
                 scale.riskSeconds(),
                 "election timeout minus one heartbeat interval")
             .evidence("late_heartbeats", failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
-            .advice(
-                Advice.disk(
-                    member, facts, lateStalls >= Thresholds.MANY_EVENTS && scale.risky(longest)));
+            .advice(failover.orElseGet(() -> Advice.disk(member, facts, hopeless)));
     // etcd's histogram alone is no direct evidence, because it also counts waits for a CPU.
     return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
   }

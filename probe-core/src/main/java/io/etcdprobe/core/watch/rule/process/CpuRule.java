@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.Lateness;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.member.RaftReading;
+import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -42,7 +43,8 @@ public final class CpuRule implements MemberRule {
 
   private static Suspicion hangs(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
-    double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    long now = cluster.nowNanos();
+    long since = Lookback.failing(member.raft(), now);
     RaftReading last = Lookback.last(member.raft());
     boolean led = last != null && last.leads() && cluster.leader().isEmpty();
     return Suspicion.of(
@@ -56,7 +58,14 @@ public final class CpuRule implements MemberRule {
                     : "no response for %s on open connections, so etcd is paused, gets no CPU, or"
                         + " its host just went down")
                 .formatted(FigureText.nanos(since)))
-        .evidence("silent_seconds", since / 1e9, "/debug/vars");
+        .evidence("silent_seconds", since / 1e9, "/debug/vars")
+        .advice(
+            Failover.advice(member, facts, now - since, now)
+                .map(steps ->
+                    steps
+                        + ". Then see whether etcd is stopped (T) or waits for the disk (D): `ps -L"
+                        + " -o stat,wchan -C etcd | sort | uniq -c`")
+                .orElse(Cause.CPU_STARVED.advice(member.name())));
   }
 
   private static Suspicion starved(MemberWindow member, long late) {

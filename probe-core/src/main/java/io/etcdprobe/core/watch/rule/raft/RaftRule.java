@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.member.MetricsReading;
 import io.etcdprobe.core.watch.member.RaftReading;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.core.watch.rule.Advice;
+import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -49,9 +50,9 @@ public final class RaftRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       long waiting = ApplyHang.nanos(facts.of(member), cluster);
       if (waiting >= Thresholds.LASTING_NANOS) {
-        suspicions.add(appliesNothing(member, waiting, cluster));
+        suspicions.add(appliesNothing(member, waiting, facts));
       } else if (!member.diskSeen() && hangsAlone(member, cluster)) {
-        suspicions.add(answersNoReads(member, cluster));
+        suspicions.add(answersNoReads(member, facts));
       }
     }
     long changes =
@@ -70,8 +71,9 @@ public final class RaftRule implements Rule {
     return suspicions;
   }
 
-  private static Suspicion appliesNothing(MemberWindow member, long nanos, ClusterWindow cluster) {
-    boolean leads = cluster.leads(member);
+  private static Suspicion appliesNothing(MemberWindow member, long nanos, Facts facts) {
+    long now = facts.window().nowNanos();
+    boolean leads = facts.window().leads(member);
     boolean critical = leads && nanos >= Thresholds.SUSTAINED_NANOS;
     return Suspicion.of(member, Cause.RAFT_STUCK, critical ? Severity.CRITICAL : Severity.WARNING)
         .asMeasured()
@@ -83,10 +85,12 @@ public final class RaftRule implements Rule {
                 + " for a hanging database commit or a very large request")
         .evidence("seconds_without_apply", nanos / 1e9, EtcdMetric.PROPOSALS_APPLIED)
         .advice(
-            "Check the database disk on "
-                + member.name()
-                + ", which may not be the WAL's: `iostat -x 1 5`. Then look for requests that write"
-                + " or delete many keys at once.");
+            Failover.advice(member, facts, now - nanos, now)
+                .orElse(
+                    "Check the database disk on "
+                        + member.name()
+                        + ", which may not be the WAL's: `iostat -x 1 5`. Then look for requests"
+                        + " that write or delete many keys at once."));
   }
 
   /** Whether reads through a follower hang, while others are answered and it shows its state. */
@@ -106,14 +110,19 @@ public final class RaftRule implements Rule {
                     && other.canary().linearizable().getLast().startNanos() - (now - hanging) > 0);
   }
 
-  private static Suspicion answersNoReads(MemberWindow member, ClusterWindow cluster) {
-    double seconds = Lookback.unanswered(member.canary().linearizable(), cluster.nowNanos()) / 1e9;
+  private static Suspicion answersNoReads(MemberWindow member, Facts facts) {
+    long now = facts.window().nowNanos();
+    long nanos = Lookback.unanswered(member.canary().linearizable(), now);
+    double seconds = nanos / 1e9;
     return Suspicion.of(member, Cause.SLOW_REQUESTS, Severity.WARNING)
         .text(
             "reads through it have timed out for "
                 + FigureText.seconds(seconds)
                 + " while other members respond, so its disk may hang (no disk metrics)")
-        .evidence("unanswered_seconds", seconds, "KV.Range");
+        .evidence("unanswered_seconds", seconds, "KV.Range")
+        .advice(
+            Failover.advice(member, facts, now - nanos, now)
+                .orElse(Cause.SLOW_REQUESTS.advice(member.name())));
   }
 
   /** How many members' processes were started within the time of the changes. */

@@ -1,0 +1,74 @@
+package io.etcdprobe.core.watch.rule;
+
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Builds the advice that makes clients leave a hanging member.
+ *
+ * <p>A gRPC client uses a member for as long as its connection is open. SIGKILL closes no socket
+ * while a thread waits for the disk, and SIGTERM needs a process that still runs. So the advice
+ * blocks the client port and resets the connections. {@code docs/runbook.md} has the measurements.
+ */
+public final class Failover {
+
+  private static final Pattern PORT = Pattern.compile(":(\\d+)/?$");
+  private static final String DEFAULT_PORT = "2379";
+
+  private Failover() {}
+
+  /**
+   * Returns the advice, or empty if the member leads or the cluster is not proven to work without
+   * it.
+   *
+   * @param fromNanos monotonic start of the time in which the member was seen to hang
+   * @param toNanos monotonic end of that time
+   */
+  public static Optional<String> advice(
+      MemberWindow member, Facts facts, long fromNanos, long toNanos) {
+    ClusterWindow cluster = facts.window();
+    if (cluster.leads(member)
+        || !facts.hasQuorumWithout(member)
+        || facts.apiServers().onlyOn(member)
+        || !othersServed(member, cluster, fromNanos, toNanos)) {
+      return Optional.empty();
+    }
+    // etcd cannot tell which endpoints an API server has.
+    String check =
+        facts.apiServers().on(member).isPresent()
+            ? "If its API server uses only this member (kubeadm), take that server out of the load"
+                + " balancer. Otherwise, check on another node"
+            : "Check on another node that the cluster can spare this member";
+    return Optional.of(
+        "%s: %s. If yes, make clients fail over. Run on %s (to undo, change -I to -D): `%s`"
+            .formatted(
+                check, Advice.canStop(member.name()), member.name(), block(member.endpoint())));
+  }
+
+  /** Returns the command that rejects new client connections and resets the open ones. */
+  static String block(String endpoint) {
+    Matcher matcher = PORT.matcher(endpoint);
+    String port = matcher.find() ? matcher.group(1) : DEFAULT_PORT;
+    return ("sudo %s -I INPUT -p tcp --dport %s -j REJECT --reject-with tcp-reset"
+            + " && sudo ss -K sport = :%s")
+        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", port, port);
+  }
+
+  /** Returns whether a request through another member began and succeeded within the time. */
+  private static boolean othersServed(
+      MemberWindow member, ClusterWindow cluster, long fromNanos, long toNanos) {
+    return cluster.members().stream()
+        .filter(other -> !other.is(member))
+        .flatMap(other ->
+            Stream.concat(other.canary().puts().stream(), other.canary().linearizable().stream()))
+        .anyMatch(request ->
+            request.ok()
+                && request.startNanos() - fromNanos >= 0
+                && toNanos - request.endNanos() >= 0);
+  }
+}
