@@ -68,7 +68,11 @@ class SidecarOptionsTest {
     List<Object> declared = new ArrayList<>();
     for (Class<?> group :
         List.of(
-            ClusterOptions.class, ProbeOptions.class, OutputOptions.class, FleetOptions.class)) {
+            ClusterOptions.class,
+            ProbeOptions.class,
+            OutputOptions.class,
+            ProtectSettings.class,
+            FleetOptions.class)) {
       for (Field field : group.getDeclaredFields()) {
         if (field.getType() == Setting.class) {
           declared.add(field.get(null));
