@@ -20,10 +20,9 @@ spec:
               - matchExpressions:
                   # kubeadm sets it to "", k3s and RKE2 to "true".
                   - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+      # Tolerate every taint, as the sidecar does.
       tolerations:
-        - {key: node-role.kubernetes.io/control-plane, operator: Exists}
-        # With this k3s and RKE2 keep other work off their servers.
-        - {key: CriticalAddonsOnly, operator: Exists}
+        - operator: Exists
       priorityClassName: system-node-critical
       serviceAccountName: node-problem-detector-etcd
       # The sidecar listens on the node's address.

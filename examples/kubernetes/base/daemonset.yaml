@@ -24,11 +24,9 @@ spec:
               - matchExpressions:
                   # kubeadm sets it to "", k3s and RKE2 to "true".
                   - {key: node-role.kubernetes.io/control-plane, operator: Exists}
+      # Tolerate every taint. A node that is NotReady or under disk pressure needs the sidecar most.
       tolerations:
-        - {key: node-role.kubernetes.io/control-plane, operator: Exists}
-        # With this k3s and RKE2 keep other work off their servers.
-        - {key: CriticalAddonsOnly, operator: Exists}
-        - {key: node-role.kubernetes.io/etcd, operator: Exists}
+        - operator: Exists
       priorityClassName: system-node-critical
       # etcd's members listen on the node's addresses, and the watch must go on seeing them if the network plugin fails.
       hostNetwork: true

@@ -6,6 +6,11 @@ metadata:
   labels:
     app.kubernetes.io/name: etcd-probe
 spec:
+  # etcd must stay the first container. kubeadm reads etcd's version from it to refuse a downgrade, and kubectl exec and
+  # kubectl logs use it by default.
+  $setElementOrder/containers:
+    - name: etcd
+    - name: etcd-probe
   containers:
     - name: etcd-probe
       image: registry.example.com/etcd-probe:0.1.0

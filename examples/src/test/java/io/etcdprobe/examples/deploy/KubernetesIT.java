@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -147,9 +148,7 @@ class KubernetesIT {
     assertThat(nodes.getNodeSelectorTerms().getFirst().getMatchExpressions())
         .extracting(NodeSelectorRequirement::getKey, NodeSelectorRequirement::getOperator)
         .containsExactly(tuple("node-role.kubernetes.io/control-plane", "Exists"));
-    assertThat(pod.getTolerations())
-        .anyMatch(
-            toleration -> toleration.getKey().equals("node-role.kubernetes.io/control-plane"));
+    checkToleratesEveryTaint(pod);
     checkConfined(pod);
   }
 
@@ -182,8 +181,7 @@ class KubernetesIT {
         .flatExtracting(term -> term.getMatchExpressions())
         .extracting(NodeSelectorRequirement::getKey)
         .containsExactly("node-role.kubernetes.io/etcd");
-    assertThat(pod.getTolerations())
-        .anyMatch(toleration -> toleration.getKey().equals("node-role.kubernetes.io/etcd"));
+    checkToleratesEveryTaint(pod);
     assertThat(pod.getVolumes())
         .filteredOn(volume -> volume.getHostPath() != null)
         .extracting(volume -> volume.getHostPath().getPath())
@@ -239,7 +237,8 @@ class KubernetesIT {
 
     assertThat(pod.getContainers())
         .extracting(Container::getName)
-        .containsExactlyInAnyOrder("etcd", "etcd-probe");
+        .as("kubeadm takes the first container for etcd")
+        .containsExactly("etcd", "etcd-probe");
     assertThat(pod.getVolumes())
         .extracting(Volume::getName)
         .contains("etcd-data", "etcd-certs", "probe-dir");
@@ -410,6 +409,13 @@ class KubernetesIT {
         .filter(container -> container.getName().equals("etcd-probe"))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** A DaemonSet's automatic tolerations keep a pod on a NotReady node, but start no new one. */
+  private static void checkToleratesEveryTaint(PodSpec pod) {
+    assertThat(pod.getTolerations())
+        .extracting(Toleration::getKey, Toleration::getOperator, Toleration::getEffect)
+        .containsExactly(tuple(null, "Exists", null));
   }
 
   private static void checkReferences(PodSpec pod) {
