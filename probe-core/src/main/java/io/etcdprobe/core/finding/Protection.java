@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param standingDownUntil when it may act again after a move that failed or did not help, UTC;
  *     null if it is not standing down
  * @param recovering the names of the members in their recovery period, sorted
- * @param counts the number of events since protection started, by the value of {@code event}
+ * @param counts the number of events since protection started, by their kind, such as moved
  * @param events the latest five events, oldest first
  */
 public record Protection(

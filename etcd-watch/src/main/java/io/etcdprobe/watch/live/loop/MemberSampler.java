@@ -167,10 +167,16 @@ final class MemberSampler implements AutoCloseable {
             ? poll(member.raft, source::raft)
             : poll(member.status, source::status).map(RaftReading::of);
     RaftReading answer = result.answer();
-    if (answer != null
-        && !member.foreign()
-        && (leaders.see(answer, result.endNanos()) || !answer.hasLeader())) {
+    if (answer == null || member.foreign()) {
+      return answer;
+    }
+    boolean changed = leaders.see(answer, result.endNanos());
+    if (changed || !answer.hasLeader()) {
       quiet.alarm();
+    }
+    if (changed && policy.rounds() == null) {
+      // The previous leader's vote proves a planned move, and it is gone after the next change.
+      quiet.hurry();
     }
     return answer;
   }

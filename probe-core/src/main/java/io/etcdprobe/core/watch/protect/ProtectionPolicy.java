@@ -199,7 +199,7 @@ public final class ProtectionPolicy {
     long unwatched = situation.voters() - 1 - situation.votersExcept(leader).size();
     return target.heard() != null
         && !target.unheard().contains(leader.id())
-        && 1 + target.heard() - useless - unwatched >= situation.quorum();
+        && 1L + target.heard() - useless - unwatched >= situation.quorum();
   }
 
   /** Returns whether a member has a confirmed problem that a quorum of the others is free of. */
