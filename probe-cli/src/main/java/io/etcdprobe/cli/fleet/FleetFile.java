@@ -350,7 +350,9 @@ final class FleetFile {
       yaml.add(
           entry.line(),
           where,
-          "cannot be set for one cluster. Move it to the sidecar's configuration.");
+          setting.local()
+              ? "does not apply to a fleet. Remove it."
+              : "cannot be set for one cluster. Move it to the sidecar's configuration.");
     } else {
       try {
         String text = setting.type().textOf(entry.value());

@@ -30,7 +30,7 @@ public final class ProtectSettings {
   static final List<Setting<?>> SETTINGS = List.of(PROTECT, STATE_DIR);
 
   private static final String NEEDS_WRITES =
-      "needs the test writes to see whether a move helps. Remove no-writes.";
+      "needs test writes to see whether a move helps. Remove --no-writes.";
 
   private ProtectSettings() {}
 
@@ -54,7 +54,7 @@ public final class ProtectSettings {
             Objects.requireNonNull(given.get(PROTECT)),
             Objects.requireNonNull(given.get(STATE_DIR)));
     if (options.mode() != Protection.Mode.OFF && !writes) {
-      throw new UsageException("--protect: " + NEEDS_WRITES);
+      throw new UsageException("--protect " + NEEDS_WRITES);
     }
     if (options.mode() == Protection.Mode.OFF && given.given().containsKey(STATE_DIR)) {
       throw new UsageException("--state-dir needs --protect on.");

@@ -55,7 +55,15 @@ import picocli.CommandLine.Spec;
       "etcd-probe sidecar --config /etc/etcd-probe/probe.yaml --check-config",
       "etcd-probe sidecar --fleet clusters.yaml --listen :9579"
     },
-    options = {"--config", "--check-config", "--endpoints", "--probe-dir", "--listen", "--fleet"})
+    options = {
+      "--config",
+      "--check-config",
+      "--endpoints",
+      "--probe-dir",
+      "--listen",
+      "--protect",
+      "--fleet"
+    })
 public final class SidecarCommand extends ProbeCommand {
 
   @Spec private CommandSpec spec;

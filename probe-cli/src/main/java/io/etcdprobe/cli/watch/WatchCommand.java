@@ -16,6 +16,7 @@ import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.LocalEndpoint;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
+import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.finding.WatchReport;
@@ -174,9 +175,12 @@ public final class WatchCommand extends ProbeCommand {
   private int watch(Path clusters) throws Exception {
     for (OptionSpec given : command.commandLine().getParseResult().matchedOptions()) {
       if (!OF_FLEETS.contains(given.longestName())) {
+        Setting<?> setting = Settings.ofKey(given.longestName().substring(2));
         throw new UsageException(
             given.longestName()
-                + " applies to a single cluster. Set it in the fleet file instead.");
+                + (setting != null && setting.local()
+                    ? " does not apply to a fleet. Remove it."
+                    : " applies to a single cluster. Set it in the fleet file instead."));
       }
     }
     boolean given = command.commandLine().getParseResult().hasMatchedOption("--interval");

@@ -129,14 +129,65 @@ class ProtectIT {
   }
 
   @Test
+  void saysWhyItCannotActWithoutTheRootRole() throws Exception {
+    try (EtcdCluster cluster =
+        new EtcdCluster(
+            EtcdBuild.all().getLast(),
+            directory,
+            3,
+            "--election-timeout=3000",
+            "--bcrypt-cost=4")) {
+      cluster.lead(0);
+      for (String command :
+          List.of(
+              "user add root:secret",
+              "user grant-role root root",
+              "user add probe:secret",
+              "role add probe",
+              "role grant-permission probe --prefix=true readwrite etcd-probe/",
+              "user grant-role probe probe",
+              "auth enable")) {
+        cluster.member(0).ctl(command.split(" ", -1));
+      }
+      ProbeProcess watch =
+          ProbeProcess.start(
+              directory,
+              List.of(),
+              "watch",
+              "--endpoints",
+              cluster.endpoints(),
+              "--user",
+              "probe:secret",
+              "--protect",
+              "on",
+              "--state-dir",
+              directory.resolve("state").toString());
+      try {
+        slowDown(cluster.member(0));
+        // Depending on the release, it is refused the member list or the move.
+        watch.until(
+            "the reason",
+            () ->
+                watch.printed().contains("the member list is unknown")
+                    || watch.printed().contains("needs the root role"));
+        assertThat(watch.alive()).isTrue();
+      } finally {
+        stop(watch);
+      }
+    }
+  }
+
+  @Test
   void refusesOptionsThatCannotWork() throws IOException, InterruptedException {
     String url = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
     Path file = Files.createFile(directory.resolve("file"));
 
+    assertThat(refusal("watch", "--fleet", file.toString(), "--protect", "on"))
+        .contains("does not apply to a fleet");
     assertThat(refusal("watch", "--protect", "yes")).contains("off, dry-run or on");
-    assertThat(refusal("watch", "--protect", "on", "--no-writes")).contains("Remove no-writes");
+    assertThat(refusal("watch", "--protect", "on", "--no-writes")).contains("Remove --no-writes");
     assertThat(refusal("sidecar", "--protect", "on", "--no-writes", "--check-config"))
-        .contains("Remove no-writes");
+        .contains("Remove --no-writes");
     assertThat(
             refusal("watch", "--endpoints", url, "--protect", "on", "--state-dir", file.toString()))
         .contains("cannot write to " + file);

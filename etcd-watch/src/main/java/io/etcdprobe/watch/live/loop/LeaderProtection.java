@@ -71,7 +71,12 @@ final class LeaderProtection implements AutoCloseable {
   Protection update(Evaluation evaluation, String cluster) {
     long nowNanos = evaluation.facts().window().nowNanos();
     Instant now = startedAt.plusNanos(nowNanos - startNanos);
-    Protector current = protector(cluster, now);
+    // Some releases tell only root the cluster's ID. Protection must still say what it cannot do.
+    boolean refused =
+        evaluation.facts().window().members().stream()
+            .anyMatch(member -> Lookback.refuses(member.status(), nowNanos));
+    boolean unidentified = cluster.isEmpty() && clusterId.isEmpty() && refused;
+    Protector current = protector(unidentified ? "unidentified" : cluster, now);
     if (current == null) {
       return new Protector(options.mode(), ProtectionState.EMPTY).report();
     }
@@ -106,8 +111,8 @@ final class LeaderProtection implements AutoCloseable {
       file = acts ? new ProtectionFile(options.stateDirectory(), cluster, now, notices) : null;
       protector = acts ? null : new Protector(options.mode(), ProtectionState.EMPTY);
     }
-    ProtectionState saved = file == null ? null : file.loaded();
-    if (protector == null && saved != null) {
+    ProtectionState saved = file == null || protector != null ? null : file.loaded(now);
+    if (saved != null) {
       protector = new Protector(options.mode(), saved);
     }
     return protector;

@@ -30,6 +30,7 @@ final class ProtectionFile implements AutoCloseable {
   private final Path file;
   private final Consumer<String> notices;
   private Thread worker;
+  private Instant readDeadline;
   private volatile @Nullable ProtectionState loaded;
   private volatile boolean failing;
   private ProtectionState latest = ProtectionState.EMPTY;
@@ -44,6 +45,7 @@ final class ProtectionFile implements AutoCloseable {
   ProtectionFile(Path directory, String clusterId, Instant now, Consumer<String> notices) {
     this.file = directory.resolve("protect-" + clusterId + ".json");
     this.notices = notices;
+    this.readDeadline = now.plusSeconds(5);
     this.worker = start(() -> loaded = read(file, now, notices));
   }
 
@@ -63,8 +65,13 @@ final class ProtectionFile implements AutoCloseable {
   }
 
   /** Returns the state of the previous run; null while it is being read. */
-  @Nullable ProtectionState loaded() {
-    return loaded;
+  @Nullable ProtectionState loaded(Instant now) {
+    ProtectionState state = loaded;
+    if (state == null && now.isAfter(readDeadline)) {
+      readDeadline = Instant.MAX;
+      notices.accept("reading " + file + " hangs, so protection has not started yet.");
+    }
+    return state;
   }
 
   /** Starts to write the state if it has changed, unless a write is still in progress. */

@@ -33,7 +33,8 @@ class ProtectionFileTest {
 
   private ProtectionState load(String cluster) {
     try (ProtectionFile file = new ProtectionFile(directory, cluster, NOW, notices::add)) {
-      return Objects.requireNonNull(await("it is read").until(file::loaded, Objects::nonNull));
+      return Objects.requireNonNull(
+          await("it is read").until(() -> file.loaded(NOW), Objects::nonNull));
     }
   }
 

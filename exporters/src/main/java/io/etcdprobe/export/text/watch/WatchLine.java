@@ -113,7 +113,14 @@ public final class WatchLine {
     String was = before.leader().isEmpty() ? "" : "was " + before.leader() + ", ";
     String detail = " (" + was + "term " + after.term() + ")";
     long times = after.leaderChanges() - before.leaderChanges();
-    if (!after.leader().equals(before.leader())) {
+    // A leader is called by its ID until the member list has been read.
+    boolean renamed =
+        times == 0
+            && after.term() > 0
+            && after.term() == before.term()
+            && !before.leader().isEmpty()
+            && !after.leader().isEmpty();
+    if (!renamed && !after.leader().equals(before.leader())) {
       changes.add(
           Change.info(
               (after.leader().isEmpty() ? "No known leader" : after.leader() + " is now the leader")

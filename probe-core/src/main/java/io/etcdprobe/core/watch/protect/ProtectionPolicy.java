@@ -82,7 +82,8 @@ public final class ProtectionPolicy {
   /** Returns no decision while the only thing missing is the first read of the hold. */
   private Optional<Decision> decide(@Nullable String local) {
     if (situation.voters() == 0) {
-      return stay(Reason.INCOMPLETE, "the member list is unknown");
+      return stay(
+          Reason.INCOMPLETE, "the member list is unknown (some releases show it only to root)");
     }
     if (situation.voters() < 3) {
       return stay(
@@ -107,9 +108,7 @@ public final class ProtectionPolicy {
   private Optional<Decision> limit() {
     Instant until = state.standingDownUntil();
     if (until != null) {
-      return stay(
-          Reason.STANDING_DOWN,
-          "protection stands down until " + FigureText.time(until) + " after an unsuccessful move");
+      return stay(Reason.STANDING_DOWN, "protection stands down until " + FigureText.time(until));
     }
     if (state.budgetLeft() <= 0) {
       return stay(Reason.BUDGET, "the leader has changed " + BUDGET + " times in the last hour");
@@ -129,8 +128,13 @@ public final class ProtectionPolicy {
     if (healthy.size() < situation.quorum()) {
       return withoutHealthyQuorum(others);
     }
+    List<Member> candidates =
+        healthy.stream().filter(other -> !state.recovering().containsKey(other.id())).toList();
+    if (candidates.isEmpty()) {
+      return stay(Reason.NO_TARGET, "the other voters are in their recovery periods");
+    }
     Member target =
-        healthy.stream()
+        candidates.stream()
             .filter(other -> reachesQuorum(other, healthy))
             .min(Comparator.comparingLong(other -> delays(other).meanFsyncNanos()))
             .orElse(null);
@@ -180,8 +184,6 @@ public final class ProtectionPolicy {
   private @Nullable String objection(Member other) {
     if (other.obstacle() != null) {
       return other.obstacle();
-    } else if (state.recovering().containsKey(other.id())) {
-      return "is in its recovery period";
     } else if (other.delays() == null) {
       return "has no recent disk metrics";
     } else if (other.problem() != null || (problem != null && !clearlyBetter(other, problem))) {

@@ -119,7 +119,9 @@ public final class Protector {
   /** Every sidecar reviews a move, so that the one beside the new leader stands down too. */
   private void leaderChanged(Situation situation) {
     reported.removeIf(said -> said.reason != Reason.FOLLOWER);
-    Case left = requested != null ? requested : open;
+    // A move that a person made for another reason does not have to make writes faster.
+    boolean sick = open != null && state.recovering().containsKey(open.member.id());
+    Case left = requested != null ? requested : sick ? open : null;
     Member successor = situation.member(situation.leader()).orElse(null);
     if (left != null && successor != null && !successor.id().equals(left.member.id())) {
       review = new Review(left, successor.name(), situation.now(), requested != null);
@@ -202,7 +204,7 @@ public final class Protector {
     Long before = due.of.beforeNanos;
     Long after = situation.writeNanosExcept(due.of.member.id());
     // An election is not a move, and without test writes there is nothing to compare.
-    if (!(due.requested || situation.planned()) || before == null) {
+    if (mode != Mode.ON || !(due.requested || situation.planned()) || before == null) {
       return;
     }
     String text =
@@ -228,9 +230,6 @@ public final class Protector {
   }
 
   private String standDown(Instant now) {
-    if (mode != Mode.ON) {
-      return "";
-    }
     state = state.standingDown(now);
     return " Protection stands down for " + ProtectionPolicy.RECOVERY.toMinutes() + "m.";
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What protection knows about a cluster at one moment. {@link SituationReader} makes it.
  *
  * @param now the time of the evaluation. It must not jump while the process runs
- * @param leader the ID of the member that reports itself as the leader; null if none does
+ * @param leader the leader's ID; null if there is none
  * @param term that leader's Raft term
  * @param voters the number of voting members; 0 if the member list is unknown
  * @param members the watched members

@@ -67,25 +67,43 @@ public final class SituationReader {
   }
 
   private Situation situation(Instant time, Situation.Hold hold) {
-    MemberWindow leader = cluster.leader().filter(member -> !member.id().isEmpty()).orElse(null);
-    RaftReading raft = leader == null ? null : Lookback.last(leader.raft());
+    List<Member> members =
+        facts.members().stream()
+            .filter(member -> !member.member().id().isEmpty())
+            .map(this::member)
+            .toList();
+    RaftReading raft = leaderReading(members);
     long lateNanos = cluster.otherwise().timing().lateHeartbeatNanos();
     List<Long> changes = cluster.leaderChangesNanos();
     return new Situation(
         time,
         // Without the term, leader changes cannot be counted.
-        leader == null || raft == null || raft.term() == 0 ? null : leader.id(),
+        raft == null || raft.term() == 0 ? null : raft.leaderId(),
         raft == null ? 0 : raft.term(),
         cluster.membership().known() ? cluster.voters() : 0,
-        facts.members().stream()
-            .filter(member -> !member.member().id().isEmpty())
-            .map(this::member)
-            .toList(),
+        members,
         facts.probe().delays().stream()
             .anyMatch(delay ->
                 delay.nanos() >= lateNanos && now - delay.endNanos() <= Thresholds.FRESH_NANOS),
         !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
         hold);
+  }
+
+  /** Returns the leader's own reading, or a follower's if the leader hangs; null without either. */
+  private @Nullable RaftReading leaderReading(List<Member> members) {
+    MemberWindow leader = cluster.leader().orElse(null);
+    if (leader != null) {
+      return Lookback.last(leader.raft());
+    }
+    String id = cluster.leaderId();
+    boolean hangs =
+        members.stream()
+            .anyMatch(it -> it.id().equals(id) && it.problem() != null && it.problem().hanging());
+    return cluster.members().stream()
+        .map(member -> Lookback.fresh(member.raft(), now))
+        .filter(raft -> hangs && raft != null && raft.leaderId().equals(id))
+        .findFirst()
+        .orElse(null);
   }
 
   private Member member(MemberFacts state) {
@@ -131,6 +149,17 @@ public final class SituationReader {
     boolean cpu = own.stream().anyMatch(found -> found.cause() == Cause.CPU_STARVED);
     long hang = Math.max(WalHang.nanos(state, cluster), Lookback.unanswered(member.raft(), now));
     boolean started = !state.starting();
+    Buckets latest = disk ? fsyncs(member, Thresholds.SETTLING_NANOS) : null;
+    // A wait for a CPU also lengthens an fdatasync, so the disk must clearly outweigh it.
+    if (latest != null
+        && nanos(latest.mean())
+            >= Thresholds.OUTLIER_FACTOR * (cpu ? state.lateness().medianNanos() : 0)
+        && isSlow(latest)
+        && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1) {
+      boolean lasted = earlierSteps(member).anyMatch(step -> isSlow(step.events()));
+      return new Problem(
+          Reason.DISK, Symptom.SLOW_FSYNC, nanos(latest.mean()), started && lasted, hang > 0);
+    }
     if (cpu && state.lateness().always()) {
       boolean lasted = own.stream().anyMatch(found -> old(cluster.nanosAt(found.since())));
       return new Problem(
@@ -139,12 +168,6 @@ public final class SituationReader {
           state.lateness().medianNanos(),
           started && lasted,
           hang > 0);
-    }
-    Buckets latest = disk ? fsyncs(member, Thresholds.SETTLING_NANOS) : null;
-    if (latest != null && isSlow(latest) && latest.surelyOver(WalSyncs.SLOW_SECONDS) > 1) {
-      boolean lasted = earlierSteps(member).anyMatch(step -> isSlow(step.events()));
-      return new Problem(
-          Reason.DISK, Symptom.SLOW_FSYNC, nanos(latest.mean()), started && lasted, hang > 0);
     }
     return new Problem(
         disk ? Reason.DISK : Reason.CPU,

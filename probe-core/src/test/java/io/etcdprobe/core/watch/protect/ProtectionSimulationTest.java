@@ -117,7 +117,7 @@ class ProtectionSimulationTest {
           assertThat(actor).as("a second sidecar acts in schedule %d", seed).isNull();
           actor = sidecar;
           target = IDS.indexOf(Objects.requireNonNull(move.target()).id());
-          check(view, move, target);
+          check(view, move, target, sidecar.protector.report().recovering());
         }
       }
       if (actor != null) {
@@ -140,7 +140,7 @@ class ProtectionSimulationTest {
       }
     }
 
-    private void check(Situation view, Decision move, int target) {
+    private void check(Situation view, Decision move, int target, List<String> recovering) {
       String where = "schedule " + seed + " at " + now.getEpochSecond() + "s";
       assertThat(since(changes, 3600)).as(where).isLessThan(12);
       assertThat(since(changes, 30)).as(where).isLessThan(2);
@@ -148,7 +148,11 @@ class ProtectionSimulationTest {
       assertThat(view.probeLate()).as(where).isFalse();
       assertThat(target).as(where).isNotEqualTo(leader);
       assertThat(sick(target)).as(where).isFalse();
-      assertThat(fsyncNanos[target]).as(where).isLessThanOrEqualTo(fsyncNanos[3 - leader - target]);
+      assertThat(recovering).as(where).doesNotContain(IDS.get(target));
+      int third = 3 - leader - target;
+      if (!recovering.contains(IDS.get(third))) {
+        assertThat(fsyncNanos[target]).as(where).isLessThanOrEqualTo(fsyncNanos[third]);
+      }
       if (move.reason() != Reason.REELECTED) {
         assertThat(3 * fsyncNanos[target]).as(where).isLessThanOrEqualTo(fsyncNanos[leader]);
       }

@@ -332,8 +332,7 @@ class ProtectorTest {
     run(60);
     m2.problem = SLOW;
 
-    assertThat(run(60)).isNull();
-    assertThat(events.getLast().text()).contains("m1 is in its recovery period");
+    assertThat(run(1)).isEqualTo("m3");
   }
 
   @Test
@@ -412,6 +411,19 @@ class ProtectorTest {
     planned = true;
     run(11);
     assertThat(protector.report().standingDownUntil()).isNotNull();
+  }
+
+  @Test
+  void aPersonsMoveWhileAllMembersAreSlowIsNotReviewed() {
+    m1.problem = SLOW;
+    m2.obstacle = "is slow too";
+    m3.obstacle = "is slow too";
+    run(5);
+    elect("m2");
+    planned = true;
+    run(11);
+
+    assertThat(protector.report().standingDownUntil()).isNull();
   }
 
   @Test
