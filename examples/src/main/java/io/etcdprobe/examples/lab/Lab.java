@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -62,7 +63,11 @@ public final class Lab {
   }
 
   private static int run(LabOptions options) throws IOException, InterruptedException {
-    List<Scenario> scenarios = options.chosen(ScenarioFile.readAll(options.scenarios()));
+    List<Scenario> scenarios =
+        options.chosen(
+            options.protect() == null
+                ? ScenarioFile.readAll(options.scenarios())
+                : ProtectionRun.scenarios());
     if (!options.earlier().explained().isEmpty()) {
       return explain(options, scenarios);
     }
@@ -79,6 +84,9 @@ public final class Lab {
     }
     for (String leftover : Scratch.removeLeftovers(options.disks())) {
       System.err.println("lab: removed " + leftover + ", left by a run that was killed");
+    }
+    if (options.protect() != null) {
+      return measureProtection(options, options.protect(), scenarios);
     }
     String version =
         Shell.run(options.etcd().toString(), "--version").lines().findFirst().orElse("");
@@ -120,6 +128,32 @@ public final class Lab {
     System.out.println(version + "; " + options.watch());
     System.out.print(board.table().text());
     return failed ? A_PLAY_FAILED : PLAYED;
+  }
+
+  /** Prints a report of each run. A run that fails is reported and not repeated. */
+  private static int measureProtection(LabOptions options, String mode, List<Scenario> scenarios)
+      throws IOException, InterruptedException {
+    Optional<String> missing = ControlPlane.missing();
+    if (missing.isPresent()) {
+      throw new IOException("--protect " + missing.get());
+    }
+    Path keep = Objects.requireNonNull(options.output().keep());
+    int status = PLAYED;
+    try (Testbed testbed = new Testbed(options.disks(), options.etcd())) {
+      for (int number = 1; number <= options.plays(); number++) {
+        for (Scenario scenario : scenarios) {
+          try {
+            System.out.print(
+                new ProtectionRun(scenario, mode, options.earlier().probe(), keep).run(testbed));
+          } catch (IOException failed) {
+            testbed.close();
+            System.out.println(scenario.name() + " failed: " + failed.getMessage());
+            status = A_PLAY_FAILED;
+          }
+        }
+      }
+    }
+    return status;
   }
 
   /** Groups the scenarios that can share a control plane. Those without one are a group, too. */

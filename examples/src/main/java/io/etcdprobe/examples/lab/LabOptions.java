@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param graceSeconds how long after its end a fault may still be named
  * @param settleSeconds how long members, watchdog and load run before the timeline begins; 0 for
  *     the usual time
+ * @param protect the sidecars' {@code --protect} for measuring protection; null to score findings
  * @param output what is kept of the plays
  * @param list whether only to list the scenarios
  * @param earlier results of earlier plays, to evaluate instead of playing
@@ -37,6 +38,7 @@ public record LabOptions(
     String sidecar,
     int graceSeconds,
     int settleSeconds,
+    @Nullable String protect,
     PlayOutput output,
     boolean list,
     EarlierPlays earlier) {
@@ -63,7 +65,7 @@ public record LabOptions(
    *
    * @param explained files of {@code --json} whose kept plays are given to {@code etcd-probe
    *     explain}, instead of playing
-   * @param probe the etcd-probe for that
+   * @param probe the etcd-probe for that, and for the sidecars of {@code --protect}
    */
   public record EarlierPlays(List<Path> explained, String probe) {}
 
@@ -89,6 +91,7 @@ public record LabOptions(
     String sidecar = SIDECAR;
     Path prometheus = null;
     Path alertRules = null;
+    String protect = null;
     boolean list = false;
     Path next = null;
     List<Path> explained = new ArrayList<>();
@@ -116,6 +119,7 @@ public record LabOptions(
             explained.add(Path.of(arguments[++i]));
           }
         }
+        case "--protect" -> protect = value;
         case "--probe" -> probe = value;
         case "--scenarios" -> scenarios = Path.of(value);
         case "--plays" -> plays = number(option, value, 1);
@@ -138,6 +142,9 @@ public record LabOptions(
     if (alertRules != null && (prometheus == null || !Files.isRegularFile(alertRules))) {
       throw new IllegalArgumentException("--alert-rules needs an existing file, and --prometheus");
     }
+    if (protect != null && (!List.of("off", "dry-run", "on").contains(protect) || keep == null)) {
+      throw new IllegalArgumentException("--protect takes off, dry-run or on, and needs --keep");
+    }
     return new LabOptions(
         scenarios,
         List.copyOf(names),
@@ -149,6 +156,7 @@ public record LabOptions(
         sidecar,
         grace,
         settle,
+        protect,
         new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
         new EarlierPlays(List.copyOf(explained), probe));

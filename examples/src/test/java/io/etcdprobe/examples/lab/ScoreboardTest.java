@@ -127,6 +127,8 @@ class ScoreboardTest {
         .hasMessageContaining("--plays");
     assertThatThrownBy(() -> LabOptions.parse(new String[] {"--plays"}))
         .hasMessageContaining("--plays");
+    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--protect", "on"}))
+        .hasMessageContaining("--keep");
     assertThatThrownBy(() -> LabOptions.parse(new String[] {"--speed", "9"}))
         .hasMessageContaining("--speed");
     assertThatThrownBy(() -> LabOptions.parse(new String[] {"--etcd", "/nowhere"}))

@@ -69,11 +69,12 @@ final class ApiLoad implements AutoCloseable {
     for (int number = 0; number < OBJECTS; number++) {
       send(number, "POST", CONFIG_MAPS, configMap(number, 0));
     }
-    every(1000 / WRITES_PER_SECOND, number -> record(writes, () -> write(number)));
+    every(1000 / WRITES_PER_SECOND, number -> record(writes, number, () -> write(number)));
     every(
         1000,
-        number -> record(reads, () -> send(number, "GET", CONFIG_MAPS + "/" + name(number), "")));
-    every(1000, number -> record(reads, () -> list(number + 1)));
+        number ->
+            record(reads, number, () -> send(number, "GET", CONFIG_MAPS + "/" + name(number), "")));
+    every(1000, number -> record(reads, number + 1, () -> list(number + 1)));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // it runs until close
@@ -83,7 +84,7 @@ final class ApiLoad implements AutoCloseable {
         () -> action.accept(count.incrementAndGet()), 0, millis, TimeUnit.MILLISECONDS);
   }
 
-  private static void record(RequestLog log, Request request) {
+  private void record(RequestLog log, long turn, Request request) {
     long sent = System.nanoTime();
     log.sent(sent);
     Thread.startVirtualThread(() -> {
@@ -93,7 +94,7 @@ final class ApiLoad implements AutoCloseable {
       } catch (IOException | InterruptedException failed) {
         error = failed.getMessage() == null ? failed.toString() : failed.getMessage();
       }
-      log.ended(sent, System.nanoTime(), error);
+      log.ended(new ApiRequest(server(turn), sent, System.nanoTime(), error));
     });
   }
 
@@ -121,10 +122,14 @@ final class ApiLoad implements AutoCloseable {
         .formatted(name(number), write);
   }
 
+  private int server(long turn) {
+    return (int) (turn % servers.size());
+  }
+
   private String send(long turn, String method, String path, String body)
       throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(servers.get((int) (turn % servers.size())) + path))
+        HttpRequest.newBuilder(URI.create(servers.get(server(turn)) + path))
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.ofString(body))

@@ -218,6 +218,11 @@ public final class ControlPlane {
         alerts);
   }
 
+  /** Returns the writes that were sent in a range. Call {@link #awaitResponses} first. */
+  public List<ApiRequest> writes(long fromNanos, long toNanos) {
+    return load.writes().between(fromNanos, toNanos);
+  }
+
   /** Returns a line for each kind of error that requests of a run got. */
   public List<String> errors(long begin, long end) {
     List<String> lines = new ArrayList<>();

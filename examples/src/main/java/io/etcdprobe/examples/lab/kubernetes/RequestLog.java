@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records the results of requests. Times are those of {@link System#nanoTime}, and ranges select by
@@ -15,19 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestLog {
 
-  private record Result(long sentNanos, long endNanos, @Nullable String error) {}
-
   private final List<Long> pending = new ArrayList<>();
-  private final List<Result> results = new ArrayList<>();
+  private final List<ApiRequest> results = new ArrayList<>();
 
   synchronized void sent(long sentNanos) {
     pending.add(sentNanos);
   }
 
-  /** Records the end of a request; {@code error} is null if it succeeded. */
-  synchronized void ended(long sentNanos, long endNanos, @Nullable String error) {
-    pending.remove(Long.valueOf(sentNanos));
-    results.add(new Result(sentNanos, endNanos, error));
+  synchronized void ended(ApiRequest request) {
+    pending.remove(Long.valueOf(request.sentNanos()));
+    results.add(request);
   }
 
   /** Returns whether all requests that were sent before this time have ended. */
@@ -37,8 +33,8 @@ final class RequestLog {
 
   /** Sums up the requests of a range that have ended. */
   Requests summary(long fromNanos, long toNanos) {
-    List<Result> range = between(fromNanos, toNanos);
-    List<Result> failed = range.stream().filter(result -> result.error() != null).toList();
+    List<ApiRequest> range = between(fromNanos, toNanos);
+    List<ApiRequest> failed = range.stream().filter(result -> result.error() != null).toList();
     return new Requests(
         range.size(),
         failed.size(),
@@ -52,7 +48,7 @@ final class RequestLog {
   /** Returns how often each error occurred in a range. */
   Map<String, Integer> errors(long fromNanos, long toNanos) {
     Map<String, Integer> counts = new TreeMap<>();
-    for (Result result : between(fromNanos, toNanos)) {
+    for (ApiRequest result : between(fromNanos, toNanos)) {
       if (result.error() != null) {
         counts.merge(result.error(), 1, Integer::sum);
       }
@@ -60,7 +56,8 @@ final class RequestLog {
     return counts;
   }
 
-  private synchronized List<Result> between(long fromNanos, long toNanos) {
+  /** Returns the requests of a range that have ended. */
+  synchronized List<ApiRequest> between(long fromNanos, long toNanos) {
     return results.stream()
         .filter(result -> result.sentNanos() - fromNanos >= 0 && result.sentNanos() - toNanos < 0)
         .toList();
