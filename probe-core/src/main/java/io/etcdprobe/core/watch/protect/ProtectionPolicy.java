@@ -198,7 +198,7 @@ public final class ProtectionPolicy {
         situation.members().stream()
             .filter(other -> !healthy.contains(other) && !target.unheard().contains(other.id()))
             .count();
-    long unwatched = situation.voters() - 1 - situation.votersExcept(leader).size();
+    int unwatched = situation.voters() - 1 - situation.votersExcept(leader).size();
     return target.heard() != null
         && !target.unheard().contains(leader.id())
         && 1L + target.heard() - useless - unwatched >= situation.quorum();
