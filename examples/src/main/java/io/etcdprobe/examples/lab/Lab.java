@@ -142,18 +142,25 @@ public final class Lab {
     try (Testbed testbed = new Testbed(options.disks(), options.etcd())) {
       for (int number = 1; number <= options.plays(); number++) {
         for (Scenario scenario : scenarios) {
-          try {
-            System.out.print(
-                new ProtectionRun(scenario, mode, options.earlier().probe(), keep).run(testbed));
-          } catch (IOException failed) {
-            testbed.close();
-            System.out.println(scenario.name() + " failed: " + failed.getMessage());
-            status = A_PLAY_FAILED;
-          }
+          ProtectionRun run = new ProtectionRun(scenario, mode, options.earlier().probe(), keep);
+          status = report(scenario, run, testbed) ? status : A_PLAY_FAILED;
         }
       }
     }
     return status;
+  }
+
+  /** Prints the result of a run, and returns whether it could be completed. */
+  private static boolean report(Scenario scenario, ProtectionRun run, Testbed testbed)
+      throws InterruptedException {
+    try {
+      System.out.print(run.run(testbed));
+      return true;
+    } catch (IOException failed) {
+      testbed.close();
+      System.out.println(scenario.name() + " failed: " + failed.getMessage());
+      return false;
+    }
   }
 
   /** Groups the scenarios that can share a control plane. Those without one are a group, too. */

@@ -89,7 +89,7 @@ public final class WatchLine {
     List<Change> changes = new ArrayList<>();
     FindingEvent.between(before, after, null).forEach(event -> changes.add(finding(event)));
     Protection.between(before, after).forEach(event -> changes.add(protection(event)));
-    leader(before.cluster(), after.cluster(), changes);
+    leader(before.cluster(), after.cluster(), renamedLeader(before, after), changes);
     members(before, after, changes);
     unwatched(before, after, changes);
     // A change to WARNING or CRITICAL already has its finding's line, unless nothing was visible.
@@ -108,18 +108,23 @@ public final class WatchLine {
     return new Change(report.status().name(), Headline.of(report).title(), rest.toString(), true);
   }
 
+  /** A leader is called by its ID until the member list has been read. */
+  private static boolean renamedLeader(WatchReport before, WatchReport after) {
+    return after.members().stream()
+        .anyMatch(member ->
+            member.name().equals(after.cluster().leader())
+                && !member.id().isEmpty()
+                && member.id().equals(before.cluster().leader()));
+  }
+
   private static void leader(
-      WatchReport.Cluster before, WatchReport.Cluster after, List<Change> changes) {
+      WatchReport.Cluster before,
+      WatchReport.Cluster after,
+      boolean renamed,
+      List<Change> changes) {
     String was = before.leader().isEmpty() ? "" : "was " + before.leader() + ", ";
     String detail = " (" + was + "term " + after.term() + ")";
     long times = after.leaderChanges() - before.leaderChanges();
-    // A leader is called by its ID until the member list has been read.
-    boolean renamed =
-        times == 0
-            && after.term() > 0
-            && after.term() == before.term()
-            && !before.leader().isEmpty()
-            && !after.leader().isEmpty();
     if (!renamed && !after.leader().equals(before.leader())) {
       changes.add(
           Change.info(

@@ -73,6 +73,7 @@ public final class SituationReader {
             .map(this::member)
             .toList();
     RaftReading raft = leaderReading(members);
+    // The probe explains a wait if it was late by half as much.
     long lateNanos = cluster.otherwise().timing().lateHeartbeatNanos();
     List<Long> changes = cluster.leaderChangesNanos();
     return new Situation(
@@ -82,9 +83,7 @@ public final class SituationReader {
         raft == null ? 0 : raft.term(),
         cluster.membership().known() ? cluster.voters() : 0,
         members,
-        facts.probe().delays().stream()
-            .anyMatch(delay ->
-                delay.nanos() >= lateNanos && now - delay.endNanos() <= Thresholds.FRESH_NANOS),
+        facts.probe().explains(now - Thresholds.FRESH_NANOS, now, 2 * lateNanos),
         !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
         hold);
   }
