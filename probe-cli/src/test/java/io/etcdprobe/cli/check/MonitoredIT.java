@@ -123,7 +123,8 @@ class MonitoredIT {
                 "findings",
                 "peers",
                 "availability",
-                "certificates");
+                "certificates",
+                "protection");
         assertThat(told.at("/peers/paths").isArray()).isTrue();
         assertThat(nagios.out())
             .startsWith("OK: m1 is healthy; m1 leads in term ")
