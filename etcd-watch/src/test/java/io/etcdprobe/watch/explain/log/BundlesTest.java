@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -285,6 +287,38 @@ class BundlesTest {
 
     assertThat(Answer.of(List.of(m1, m2))).isEqualTo("QUIET");
     assertThat(Answer.of(List.of(m1, m2, s1))).isEqualTo("UNKNOWN");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"m1.log.gz", "bundle.tar"})
+  void isNeverOkIfAFileIsTruncated(String name, @TempDir Path directory) throws IOException {
+    byte[] log =
+        zap("30:00", "mvcc/kvstore_compaction", "\"finished scheduled compaction\"")
+            .repeat(5_000)
+            .getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    if (name.endsWith(".gz")) {
+      try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+        gzip.write(log);
+      }
+    } else {
+      packed.writeBytes(StoreFormatsTest.entry("m1.log", log));
+      packed.writeBytes(new byte[1024]);
+    }
+    Path file = Files.write(directory.resolve(name), packed.toByteArray());
+    assertThat(Answer.of(List.of(file))).isEqualTo("QUIET");
+
+    Files.write(file, Arrays.copyOf(packed.toByteArray(), packed.size() * 3 / 4));
+    assertThat(Answer.of(List.of(file))).isEqualTo("UNKNOWN");
+  }
+
+  @Test
+  void advisesOnTheQuotaForAClientLineWithoutATime() {
+    assertThat(
+            Answer.explained("Error from server: etcdserver: mvcc: database space exceeded\n")
+                .unseen()
+                .orElseThrow())
+        .contains("--quota-backend-bytes");
   }
 
   @Test

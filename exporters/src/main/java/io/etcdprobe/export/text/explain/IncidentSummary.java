@@ -106,7 +106,8 @@ public final class IncidentSummary {
       tally = some + " had a cluster-wide cause";
     } else {
       tally =
-          names.apply(first.member())
+          names.apply(
+                  incidents.size() == 1 ? culprits(incidents.getFirst(), first) : first.member())
               + (first.confidence() == Confidence.LOW ? " may have caused " : " caused ")
               + some;
     }
@@ -115,6 +116,21 @@ public final class IncidentSummary {
             .flatMap(each -> Stream.ofNullable(each.outage()))
             .anyMatch(LeaderOutage::quorumLost);
     return tally + (quorumLost ? ", and the quorum was lost" : "");
+  }
+
+  /** Returns all members that the quorum lacked if each is a named suspect, or else the culprit. */
+  private static String culprits(Incident incident, Blame blame) {
+    LeaderOutage outage = incident.outage();
+    List<String> named =
+        incident.suspects().stream()
+            .filter(each -> each.confidence() != null)
+            .map(Suspect::member)
+            .toList();
+    return outage != null
+            && outage.out().contains(blame.member())
+            && named.containsAll(outage.out())
+        ? String.join(" and ", outage.out())
+        : blame.member();
   }
 
   /** Returns what happened to the leadership, such as {@code 2 elections}, if anything did. */

@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.text.SecretNames;
+import io.etcdprobe.core.finding.Cause;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -86,6 +87,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
               "^etcdserver: member not found",
               "The member that the client names was removed. To bring it back, empty its data"
                   + " directory, and add it with etcdctl member add"),
+          rule("^etcdserver: mvcc: database space exceeded", Cause.QUOTA.advice("an etcd node")),
           rule(
               "^etcdserver: too many requests",
               "Over 5000 committed changes are not applied yet. Check etcd's log from that time for"
@@ -201,11 +203,12 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   /** What to do next, as sentences. */
   @JsonProperty(access = READ_ONLY)
   public String advice() {
-    return RULES.stream()
+    String advice =
+        RULES.stream()
             .filter(rule -> rule.words.matcher(error).find())
             .map(Rule::advice)
             .findFirst()
-            .orElseThrow()
-        + ".";
+            .orElseThrow();
+    return advice + ".";
   }
 }
