@@ -139,10 +139,7 @@ public final class ExplainCommand extends ProbeCommand {
           Terminal.STDERR.interactive()
               ? new HistoryReader(given, progress)
               : new HistoryReader(given);
-      // Sorted like the files of a directory, so that the order of the arguments changes nothing.
-      for (String source : sources.stream().sorted().toList()) {
-        read(reader, source);
-      }
+      read(reader);
       if (prometheus.given()) {
         reader.read(prometheus.server(), prometheus.selector());
       }
@@ -150,19 +147,25 @@ public final class ExplainCommand extends ProbeCommand {
     }
   }
 
-  private static void read(HistoryReader reader, String source) throws UsageException {
-    if (source.equals(STANDARD_INPUT)) {
-      reader.read(System.in, "standard input");
-      return;
-    }
+  private void read(HistoryReader reader) throws UsageException {
     try {
-      reader.read(Path.of(source));
+      // Sorted like the files of a directory, so that the order of the arguments changes nothing.
+      reader.read(
+          sources.stream()
+              .filter(source -> !source.equals(STANDARD_INPUT))
+              .sorted()
+              .map(Path::of)
+              .toArray(Path[]::new));
     } catch (NoSuchFileException missing) {
-      throw new UsageException(source + " does not exist");
+      throw new UsageException(missing.getFile() + " does not exist");
     } catch (AccessDeniedException denied) {
-      throw new UsageException("cannot read " + source + ": permission denied. Run with sudo.");
+      throw new UsageException(
+          "cannot read " + denied.getFile() + ": permission denied. Run with sudo.");
     } catch (IOException failed) {
-      throw new UsageException("cannot read " + source + ": " + failed.getMessage());
+      throw new UsageException("cannot read " + failed.getMessage());
+    }
+    if (sources.contains(STANDARD_INPUT)) {
+      reader.read(System.in, "standard input");
     }
   }
 

@@ -15,10 +15,10 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -86,7 +86,9 @@ final class ControlPlaneLines {
   private static final long EXIT_NANOS = 30_000_000_000L;
 
   private static final double YEAR_NANOS = 365.25 * 86_400e9;
-  private static final int MAX_REMEMBERED_LINES = 100_000;
+  private static final int MAX_REMEMBERED_LINES = 50_000;
+
+  private record LineEvent(Event event, boolean yearKnown) {}
 
   private final EventStore dated = new EventStore();
   private final EventStore yearless = new EventStore();
@@ -94,8 +96,11 @@ final class ControlPlaneLines {
   private final long fromNanos;
   private final long toNanos;
 
-  /** Hashes of the lines that were counted, because bundles often contain a log twice. */
-  private final Set<Integer> counted = new HashSet<>();
+  /**
+   * The first events by the hash of their line, which includes its time, because bundles often
+   * contain a log twice. They go into the stores at the end.
+   */
+  private final Map<Integer, LineEvent> remembered = new LinkedHashMap<>();
 
   /** Whether this file has a line that only an API server writes. */
   private boolean apiServer;
@@ -134,6 +139,13 @@ final class ControlPlaneLines {
     }
   }
 
+  /** Adds the events of later logs. */
+  void merge(ControlPlaneLines later) {
+    later.remembered.forEach(this::addOnce);
+    dated.moveFrom(later.dated);
+    yearless.moveFrom(later.yearless);
+  }
+
   /**
    * Returns the events of all lines, the earliest first. Those without a year get the year that is
    * closest to the other sources, so that the logs of an old bundle stay together.
@@ -141,6 +153,8 @@ final class ControlPlaneLines {
    * @param members whose logs or metrics were read
    */
   List<Event> events(List<MemberCoverage> members) {
+    remembered.values().forEach(this::store);
+    remembered.clear();
     List<Event> events = new ArrayList<>(dated.events());
     Optional<Long> known =
         Stream.concat(members.stream().map(MemberCoverage::time), events.stream().map(Event::time))
@@ -253,16 +267,22 @@ final class ControlPlaneLines {
     if (type == EventType.LEASE_LOST) {
       lostNanos = at;
     }
-    if (at >= fromNanos && at <= toNanos && isNew(time.message())) {
+    if (at >= fromNanos && at <= toNanos) {
       Origin origin = new Origin(line.source(), line.number(), null, reason);
-      (time.yearKnown() ? dated : yearless)
-          .add(Event.of(type, component, "", at, at, 1, seconds, seconds, origin));
+      Event event = Event.of(type, component, "", at, at, 1, seconds, seconds, origin);
+      addOnce(time.message().hashCode(), new LineEvent(event, time.yearKnown()));
     }
   }
 
-  /** Returns whether no line with the same text, which includes its time, has been counted. */
-  private boolean isNew(String message) {
-    int hash = message.hashCode();
-    return counted.size() < MAX_REMEMBERED_LINES ? counted.add(hash) : !counted.contains(hash);
+  private void addOnce(int hash, LineEvent added) {
+    if (remembered.size() < MAX_REMEMBERED_LINES) {
+      remembered.putIfAbsent(hash, added);
+    } else if (!remembered.containsKey(hash)) {
+      store(added);
+    }
+  }
+
+  private void store(LineEvent added) {
+    (added.yearKnown ? dated : yearless).add(added.event);
   }
 }

@@ -22,17 +22,20 @@ import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.explain.errors.KnownErrors;
 import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
+import io.etcdprobe.watch.explain.log.ParallelLogs.InputFile;
 import io.etcdprobe.watch.explain.metrics.PrometheusServer;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -53,6 +56,9 @@ public final class HistoryReader {
   static final int MAX_FILES = 200_000;
 
   private static final int DEEPEST = 40;
+
+  /** A smaller log takes less than 50ms, or half a second if it is compressed. */
+  private static final long LARGE_BYTES = 4_000_000;
 
   private static final String TRUNCATED = "cannot be read completely: ";
 
@@ -77,6 +83,7 @@ public final class HistoryReader {
 
   private final Given given;
   private final LongConsumer progress;
+  private final long largeBytes;
   private final EventStore events = new EventStore();
   private final LogReader logs;
   private final List<SourceFacts> sources = new ArrayList<>();
@@ -85,7 +92,7 @@ public final class HistoryReader {
   /** The first file of a folder in which a client of etcd complains. */
   private @Nullable SourceFacts client;
 
-  private boolean truncated;
+  private volatile boolean truncated;
 
   /** How many files of folders and archives have nothing of etcd. */
   private int passed;
@@ -109,34 +116,82 @@ public final class HistoryReader {
    * @param progress takes the size of each read from a file or stream, in bytes, on any thread
    */
   public HistoryReader(Given given, LongConsumer progress) {
+    this(given, progress, LARGE_BYTES);
+  }
+
+  /** Creates a reader that reads logs of at least {@code largeBytes} in parallel. */
+  HistoryReader(Given given, LongConsumer progress, long largeBytes) {
     this.given = given;
     this.progress = progress;
-    this.logs = new LogReader(events, given.zone(), given.fromNanos(), given.toNanos());
+    this.largeBytes = largeBytes;
+    this.logs = newReader(events);
+  }
+
+  private LogReader newReader(EventStore store) {
+    return new LogReader(store, given.zone(), given.fromNanos(), given.toNanos());
   }
 
   /**
-   * Reads a file, or all files of a folder and those below it. Links that lead out of the folder
-   * are not followed, as they could lead to files that their owner may not read.
+   * Reads files and directories, the large logs among them in parallel. Links that lead out of a
+   * directory are not followed, because their targets may be files that its owner cannot read.
    *
-   * @throws IOException if there is no such file, or it cannot be opened
+   * @throws IOException if a path does not exist or cannot be opened
    */
-  public void read(Path path) throws IOException {
-    if (!Files.isDirectory(path)) {
-      add(file(path, path.toString()));
-      return;
+  public void read(Path... paths) throws IOException {
+    List<Listing> listings = new ArrayList<>();
+    for (Path path : paths) {
+      listings.add(Listing.of(path));
     }
-    Path folder = path.toRealPath();
-    List<Path> files;
-    try (Stream<Path> walk = Files.walk(folder, DEEPEST)) {
-      files =
-          walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
-              .limit(MAX_FILES)
-              .sorted()
-              .toList();
-    } catch (UncheckedIOException failed) {
-      throw failed.getCause();
+    List<InputFile> all = listings.stream().flatMap(each -> each.files.stream()).toList();
+    try (ParallelLogs ahead =
+        new ParallelLogs(all, largeBytes, logs, this::newReader, this::readAhead)) {
+      for (Listing listing : listings) {
+        if (listing.directory) {
+          directory(listing, ahead);
+        } else {
+          add(file(listing.files.getFirst(), ahead));
+        }
+      }
     }
-    long out = files.stream().filter(each -> leadsOut(each, folder)).count();
+  }
+
+  /**
+   * The files at a path that the user gave.
+   *
+   * @param linksOut how many links lead out of the directory
+   */
+  private record Listing(Path path, boolean directory, List<InputFile> files, long linksOut) {
+
+    private static Listing of(Path path) throws IOException {
+      if (!Files.isDirectory(path)) {
+        path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
+        return new Listing(path, false, List.of(new InputFile(path, path.toString())), 0);
+      }
+      Path root = path.toRealPath();
+      List<Path> entries;
+      try (Stream<Path> walk = Files.walk(root, DEEPEST)) {
+        entries =
+            walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
+                .limit(MAX_FILES)
+                .sorted()
+                .toList();
+      } catch (UncheckedIOException failed) {
+        throw failed.getCause();
+      }
+      return new Listing(
+          path,
+          true,
+          entries.stream()
+              .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS))
+              .map(each -> new InputFile(each, root.relativize(each).toString()))
+              .toList(),
+          entries.stream().filter(each -> leadsOut(each, root)).count());
+    }
+  }
+
+  private void directory(Listing listing, ParallelLogs ahead) {
+    Path path = listing.path;
+    long out = listing.linksOut;
     if (out > 0) {
       sources.add(
           SourceFacts.unread(
@@ -147,16 +202,12 @@ public final class HistoryReader {
     }
     int before = passed;
     int listed = sources.size();
-    for (Path each : files) {
-      if (!Files.isRegularFile(each, NOFOLLOW_LINKS)) {
-        continue;
-      }
-      String name = folder.relativize(each).toString();
+    for (InputFile file : listing.files) {
       SourceFacts facts;
       try {
-        facts = file(each, name);
+        facts = file(file, ahead);
       } catch (IOException unreadable) {
-        facts = SourceFacts.unread(name, "cannot be read");
+        facts = SourceFacts.unread(file.name(), "cannot be read");
       }
       among(facts);
     }
@@ -248,10 +299,30 @@ public final class HistoryReader {
     }
   }
 
-  private @Nullable SourceFacts file(Path path, String name) throws IOException {
-    try (InputStream raw = Files.newInputStream(path)) {
-      return content(counted(raw), name, path.toString());
+  private @Nullable SourceFacts file(InputFile file, ParallelLogs ahead) throws IOException {
+    Optional<SourceFacts> read = ahead.take(file);
+    if (read.isPresent()) {
+      return read.get();
     }
+    try (InputStream raw = Files.newInputStream(file.path())) {
+      return content(counted(raw), file.name(), file.path().toString());
+    }
+  }
+
+  /** Reads a file on any thread, if it is a log. */
+  private Optional<SourceFacts> readAhead(LogReader reader, InputFile file) {
+    try (InputStream raw = Files.newInputStream(file.path())) {
+      BufferedInputStream in = open(counted(raw), Decompression.XZ_DEFAULT_KIB);
+      return FileType.of(in) == FileType.LINES
+          ? Optional.of(log(reader, in, file.name(), file.path().toString()))
+          : Optional.empty();
+    } catch (IOException reportedOnSecondAttempt) {
+      return Optional.empty();
+    }
+  }
+
+  private static BufferedInputStream open(InputStream raw, int xzKib) throws IOException {
+    return Decompression.toUtf8(Decompression.open(CloseShieldInputStream.wrap(raw), xzKib));
   }
 
   private InputStream counted(InputStream raw) {
@@ -277,8 +348,7 @@ public final class HistoryReader {
     FileType content;
     try {
       // The decoder of an enclosing archive needs memory too.
-      int xzKib = archives > 0 ? Decompression.XZ_DEFAULT_KIB : Decompression.XZ_BEST_KIB;
-      in = Decompression.toUtf8(Decompression.open(CloseShieldInputStream.wrap(raw), xzKib));
+      in = open(raw, archives > 0 ? Decompression.XZ_DEFAULT_KIB : Decompression.XZ_BEST_KIB);
       content = FileType.of(in);
     } catch (IOException broken) {
       truncated = true;
@@ -287,7 +357,7 @@ public final class HistoryReader {
     return switch (content) {
       case METRICS -> metrics.pages(in, name, path);
       case QUERY -> metrics.answer(in, name, path);
-      case LINES -> log(in, name, path);
+      case LINES -> log(logs, in, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
       case PACKED ->
           SourceFacts.unread(name, "has an unsupported compression format. Unpack it first");
@@ -295,7 +365,7 @@ public final class HistoryReader {
     };
   }
 
-  private SourceFacts log(BufferedInputStream in, String name, String path) {
+  private SourceFacts log(LogReader logs, BufferedInputStream in, String name, String path) {
     String problem;
     try {
       logs.read(in, name, path);

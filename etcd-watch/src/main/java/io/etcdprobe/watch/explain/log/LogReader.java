@@ -221,6 +221,24 @@ public final class LogReader {
     return number;
   }
 
+  /**
+   * Returns whether another reader can {@linkplain #merge merge} this one. It cannot after one of
+   * etcd-probe's own records, because these are matched across files while they are read.
+   */
+  boolean canBeMerged() {
+    return own.summaries().isEmpty();
+  }
+
+  /** Takes over what another reader found in later logs. That reader must not be used again. */
+  void merge(LogReader later) {
+    eventStore.moveFrom(later.eventStore);
+    streams.merge(later.streams);
+    peers.merge(later.peers);
+    clients.addAll(later.clients);
+    raft.merge(later.raft);
+    controlPlane.merge(later.controlPlane);
+  }
+
   /** Assigns the logs to members. Call it once, when all are read. */
   MemberLogs finish() {
     raft.finish(eventStore);

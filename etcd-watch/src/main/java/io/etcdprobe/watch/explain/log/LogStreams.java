@@ -90,6 +90,14 @@ final class LogStreams {
     latestNanos = 0;
   }
 
+  /** Adds the members of other logs. No more lines of those logs may follow. */
+  void merge(LogStreams other) {
+    streams.putAll(other.streams);
+    files.putAll(other.files);
+    mixed.addAll(other.mixed);
+    sections.putAll(other.sections);
+  }
+
   /** Begins a section of the file, under a heading that may name its program. */
   void section(Program program) {
     section = program;

@@ -31,6 +31,11 @@ final class RaftEvents {
     this.toNanos = toNanos;
   }
 
+  /** Adds the vote requests of other logs. */
+  void merge(RaftEvents other) {
+    votes.merge(other.votes);
+  }
+
   /** Adds what only all lines together show. Call it once, at the end. */
   void finish(EventStore events) {
     votes.addLate(events);

@@ -55,6 +55,14 @@ final class VoteRequests {
     }
   }
 
+  /** Adds the requests of other logs. */
+  void merge(VoteRequests other) {
+    other.requests.forEach((request, times) -> {
+      times.sent.forEach(at -> sent(request, at));
+      times.read.forEach(line -> read(request, line));
+    });
+  }
+
   private record Path(String from, String to) {}
 
   private record Delay(long nanos, LogLine read) {}

@@ -139,8 +139,34 @@ public final class EventStore {
   /** The result of {@link #events}, until the next event is added. */
   private @Nullable List<Event> sorted;
 
+  private final int maxEvents;
   private int kept;
   private long dropped;
+
+  /** Creates an empty store. */
+  public EventStore() {
+    this(MAX_EVENTS);
+  }
+
+  private EventStore(int maxEvents) {
+    this.maxEvents = maxEvents;
+  }
+
+  /** Returns an empty store that shares the usual memory with others, {@code stores} in all. */
+  public static EventStore oneOf(int stores) {
+    return new EventStore(MAX_EVENTS / stores);
+  }
+
+  /** Moves all events of another store into this one, and leaves the other empty. */
+  public void moveFrom(EventStore other) {
+    other.events().forEach(this::add);
+    dropped += other.dropped;
+    other.kinds.clear();
+    other.latest.clear();
+    other.sorted = null;
+    other.kept = 0;
+    other.dropped = 0;
+  }
 
   /** Adds an event. */
   public void add(Event event) {
@@ -163,7 +189,7 @@ public final class EventStore {
   }
 
   private void makeRoom() {
-    if (kept > MAX_EVENTS) {
+    if (kept > maxEvents) {
       Collections.max(kinds.values(), Comparator.comparingInt(joined -> joined.size)).widen();
     }
   }

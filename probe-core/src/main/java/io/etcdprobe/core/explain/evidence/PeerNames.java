@@ -18,7 +18,7 @@ public final class PeerNames {
   private static final int MOST = 64;
 
   private final Map<String, String> addresses = new LinkedHashMap<>();
-  private final Map<String, String> names = new HashMap<>();
+  private final Map<String, String> names = new LinkedHashMap<>();
   private final Set<String> removed = new HashSet<>();
 
   /** The keys of the logs that name each member. */
@@ -46,6 +46,18 @@ public final class PeerNames {
     });
     addresses.keySet().removeAll(ids);
     return ids;
+  }
+
+  /** Adds what later logs show. */
+  public void merge(PeerNames later) {
+    later.addresses.forEach((id, address) -> {
+      for (String log : later.writers.getOrDefault(id, Set.of())) {
+        writer(log);
+        address(id, address);
+      }
+    });
+    later.names.forEach((address, name) -> name(name, address));
+    later.removed.forEach(this::remove);
   }
 
   /** A peer with this identifier exists. */

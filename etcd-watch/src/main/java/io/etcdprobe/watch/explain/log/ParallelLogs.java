@@ -1,0 +1,141 @@
+package io.etcdprobe.watch.explain.log;
+
+import io.etcdprobe.core.explain.event.EventStore;
+import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.watch.explain.input.LogName;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reads large logs ahead of the caller, each on its own thread and with its own {@link LogReader}.
+ * A log is a file together with its rotated files. The readers are merged in file order, so the
+ * result depends neither on timing nor on the number of CPUs. Use from one thread.
+ */
+final class ParallelLogs implements AutoCloseable {
+
+  /** Most clusters have three members. More threads would need more memory. */
+  private static final int THREADS = 3;
+
+  /**
+   * A file to read.
+   *
+   * @param name shown to the user
+   */
+  record InputFile(Path path, String name) {
+
+    private String log() {
+      return LogName.of(path.toString()).key();
+    }
+  }
+
+  private record Result(LogReader reader, Map<InputFile, SourceFacts> files) {}
+
+  private final LogReader target;
+  private final Function<EventStore, LogReader> newReader;
+  private final BiFunction<LogReader, InputFile, Optional<SourceFacts>> read;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("log-reader").factory());
+  private final Queue<List<InputFile>> waiting = new ArrayDeque<>();
+
+  /** The logs that are being read, by their first file. */
+  private final Map<InputFile, CompletableFuture<Optional<Result>>> running = new HashMap<>();
+
+  private final Map<InputFile, SourceFacts> merged = new HashMap<>();
+
+  /** How many logs are read at a time. They share the memory of one {@link EventStore}. */
+  private final int shares;
+
+  /**
+   * Starts reading if at least two logs are large.
+   *
+   * @param files in the order in which the caller will take them
+   * @param minBytes the size from which a log is large, before decompression
+   * @param target receives the results
+   * @param read reads one file, on any thread; returns nothing if it cannot be opened or is no log
+   */
+  ParallelLogs(
+      List<InputFile> files,
+      long minBytes,
+      LogReader target,
+      Function<EventStore, LogReader> newReader,
+      BiFunction<LogReader, InputFile, Optional<SourceFacts>> read) {
+    this.target = target;
+    this.newReader = newReader;
+    this.read = read;
+    List<List<InputFile>> large =
+        files.stream()
+            .collect(Collectors.groupingBy(InputFile::log, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .filter(log -> isLarge(log, minBytes))
+            .toList();
+    shares = Math.min(THREADS, large.size());
+    if (shares > 1) {
+      waiting.addAll(large);
+      startMore();
+    }
+  }
+
+  /** Returns whether a log is large and can be read again if need be, unlike a pipe. */
+  private static boolean isLarge(List<InputFile> log, long minBytes) {
+    return log.stream().allMatch(file -> file.path.toFile().isFile())
+        && log.stream().mapToLong(file -> file.path.toFile().length()).sum() >= minBytes;
+  }
+
+  /**
+   * Waits for a file that is being read ahead, and merges its log into the target.
+   *
+   * @return nothing if the caller must read the file itself
+   */
+  Optional<SourceFacts> take(InputFile file) {
+    CompletableFuture<Optional<Result>> log = running.remove(file);
+    if (log != null) {
+      log.join()
+          .ifPresent(result -> {
+            target.merge(result.reader);
+            merged.putAll(result.files);
+          });
+      startMore();
+    }
+    return Optional.ofNullable(merged.get(file));
+  }
+
+  private void startMore() {
+    while (running.size() < shares && !waiting.isEmpty()) {
+      List<InputFile> log = waiting.remove();
+      running.put(log.getFirst(), CompletableFuture.supplyAsync(() -> read(log), threads));
+    }
+  }
+
+  private Optional<Result> read(List<InputFile> log) {
+    LogReader reader = newReader.apply(EventStore.oneOf(shares));
+    Map<InputFile, SourceFacts> files = new HashMap<>();
+    for (InputFile file : log) {
+      Optional<SourceFacts> facts = read.apply(reader, file);
+      if (facts.isEmpty() || !reader.canBeMerged()) {
+        return Optional.empty();
+      }
+      files.put(file, facts.get());
+    }
+    return Optional.of(new Result(reader, files));
+  }
+
+  /** Interrupts the threads that are still reading, and waits for them. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    threads.close();
+  }
+}
