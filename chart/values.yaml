@@ -1,4 +1,4 @@
-# The guide is docs/kubernetes.md.
+# The guide is docs/guides/kubernetes.md.
 
 # What to run:
 #   daemonset      a sidecar on every etcd node
@@ -42,7 +42,7 @@ listener:
   # Listen only on the node's IP address instead of on all addresses. `kubectl port-forward` then does not work,
   # and `helm test` works only on IPv4 nodes.
   nodeAddressOnly: false
-  # Turns on TLS. The Secret has web.yml (docs/listener.md), ca.crt, and tls.crt and tls.key for the name etcd-probe.
+  # Turns on TLS. The Secret has web.yml (docs/reference/listener.md), ca.crt, and tls.crt and tls.key for the name etcd-probe.
   secretName: ""
   # Set this if web.yml has users. Prometheus and `helm test` then log in with the Secret's username and password.
   basicAuth: false
@@ -56,7 +56,7 @@ attribution:
   enabled: false
 
 protection:
-  # Move the leadership away from a member with a disk or CPU problem (docs/protect.md): off, dry-run or on.
+  # Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md): off, dry-run or on.
   mode: "off"
 
 # More options of `etcd-probe sidecar`, without the dashes. values.schema.json lists those that you can set here.
@@ -66,7 +66,7 @@ settings: {}
 fleet:
   # The number of pods. Each cluster is assigned to one of them by a hash of its name.
   replicas: 1
-  # The clusters by name, with the keys of docs/fleet.md. secretName is a Secret with ca.crt, tls.crt and tls.key.
+  # The clusters by name, with the keys of docs/reference/fleet.md. secretName is a Secret with ca.crt, tls.crt and tls.key.
   #   prod-eu:
   #     endpoints: [https://10.0.0.1:2379, https://10.0.0.2:2379, https://10.0.0.3:2379]
   #     secretName: etcd-prod-eu

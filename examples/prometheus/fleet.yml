@@ -1,5 +1,5 @@
 # A Prometheus that has hundreds of clusters watched by two etcd-probes (sidecar --fleet, with the module "clients" in
-# its list; docs/fleet.md). Each cluster is a target, and goes to one of the two by a hash of its address. A second
+# its list; docs/reference/fleet.md). Each cluster is a target, and goes to one of the two by a hash of its address. A second
 # Prometheus with the same file makes a pair: both have the same series, and the Alertmanager sends each alert once.
 global:
   scrape_interval: 15s

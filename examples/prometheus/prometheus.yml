@@ -15,7 +15,7 @@ scrape_configs:
       # For a cluster, start each sidecar with --listen NODE_ADDRESS:9579 and list all of them. For several clusters,
       # add one entry for each, with labels: {cluster: NAME}.
       - targets: ["127.0.0.1:9579"]
-    # If the sidecars use TLS and a password (docs/listener.md):
+    # If the sidecars use TLS and a password (docs/reference/listener.md):
     # scheme: https
     # tls_config: {ca_file: probe-ca.crt}
     # basic_auth: {username: prometheus, password_file: probe-password}

@@ -5,7 +5,7 @@ endpoints: http://127.0.0.1:2379
 probe-dir: /var/lib/etcd/etcd-probe
 listen: 127.0.0.1:9579
 events: stdout
-# Move the leadership away from a member with a disk or CPU problem (docs/protect.md). dry-run only reports what it
+# Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md). dry-run only reports what it
 # would do, and on does it. state-dir keeps the limits across restarts. It is the probe directory, because no other
 # directory here is both writable and persistent.
 # protect: dry-run

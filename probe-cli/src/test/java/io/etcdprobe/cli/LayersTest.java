@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the dependencies between modules, packages and features (docs/architecture.md). */
+/**
+ * Checks the dependencies between modules, packages and features
+ * (docs/development/architecture.md).
+ */
 class LayersTest {
 
   private static final String ROOT = "io.etcdprobe.";

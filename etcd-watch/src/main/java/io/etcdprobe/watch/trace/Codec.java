@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a value as JSON that holds only its differences from the previous value, and reads it
- * back. Numbers are written as the amount by which they changed. {@code docs/traces.md} has the
- * format.
+ * back. Numbers are written as the amount by which they changed. {@code docs/development/traces.md}
+ * has the format.
  */
 interface Codec {
 

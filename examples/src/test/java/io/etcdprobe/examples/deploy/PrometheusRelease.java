@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * A Prometheus that is available here: the one on the path, or one in a folder that {@code
- * ETCD_PROBE_PROMETHEUS_DIRS} names (docs/build.md).
+ * ETCD_PROBE_PROMETHEUS_DIRS} names (docs/development/build.md).
  *
  * @param version as it reports it, such as 2.42.0
  * @param prometheus the server

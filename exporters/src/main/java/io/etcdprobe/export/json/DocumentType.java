@@ -31,8 +31,8 @@ import java.util.List;
 
 /**
  * A kind of JSON document. Its keys are the components of a record; {@code
- * NAME-VERSION.schema.json} beside this class and the tables of docs/json.md are generated from the
- * same record. Within a version no key is removed and none changes its meaning.
+ * NAME-VERSION.schema.json} beside this class and the tables of docs/reference/json.md are
+ * generated from the same record. Within a version no key is removed and none changes its meaning.
  *
  * @param name the command that writes it
  * @param type the record

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of many clusters; see {@code docs/fleet.md}. */
+/** The pages of many clusters; see {@code docs/reference/fleet.md}. */
 final class FleetPages implements RequestHandler.Site {
 
   private static final int BAD_REQUEST = 400;

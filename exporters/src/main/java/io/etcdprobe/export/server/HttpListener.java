@@ -25,7 +25,7 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the pages at {@link #paths} over HTTP; see {@code docs/listener.md}.
+ * Serves the pages at {@link #paths} over HTTP; see {@code docs/reference/listener.md}.
  *
  * <p>A client occupies a virtual thread and a connection, for at most five seconds while it sends
  * its request and thirty seconds for the answer. It never occupies the thread that makes the

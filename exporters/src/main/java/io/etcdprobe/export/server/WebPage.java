@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The pages, in the order of the table in {@code docs/listener.md}. */
+/** The pages, in the order of the table in {@code docs/reference/listener.md}. */
 enum WebPage {
   /** For people. */
   START("/", null),

@@ -113,7 +113,7 @@ class CauseEverywhereTest {
 
   @Test
   void shouldHaveARowEachInTheDocument() throws IOException {
-    String document = Files.readString(Path.of("../docs/watch.md"));
+    String document = Files.readString(Path.of("../docs/reference/watch.md"));
     String table = document.substring(document.indexOf("| cause | raised by |"));
     List<String> rows =
         Pattern.compile("^\\| `([a-z-]+)` \\|", Pattern.MULTILINE)

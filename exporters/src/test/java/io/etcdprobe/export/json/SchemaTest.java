@@ -37,7 +37,7 @@ class SchemaTest {
   @MethodSource("documents")
   void shouldHaveItsKeysInTheDocumentation(DocumentType<?> document) throws IOException {
     Generated.assertPart(
-        Path.of("../docs/json.md"),
+        Path.of("../docs/reference/json.md"),
         "keys of " + name(document) + ", made by SchemaTest",
         KeyTable.of(schema(document)));
   }

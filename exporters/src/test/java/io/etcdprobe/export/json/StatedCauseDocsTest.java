@@ -19,11 +19,12 @@ class StatedCauseDocsTest {
 
   @Test
   void shouldExplainEachInTheDocuments() throws IOException {
-    String explain = Files.readString(Path.of("../docs/explain.md"));
+    String explain = Files.readString(Path.of("../docs/reference/explain.md"));
     String runbook = Files.readString(Path.of("../docs/runbook.md"));
 
     for (Cause cause : stated()) {
-      assertThat(explain).contains("| [`" + cause.key() + "`](runbook.md#" + cause.key() + ") |");
+      assertThat(explain)
+          .contains("| [`" + cause.key() + "`](../runbook.md#" + cause.key() + ") |");
       assertThat(runbook).contains("\n### " + cause.key() + "\n");
     }
   }

@@ -23,6 +23,8 @@ class MetricCatalogTest {
     }
 
     Generated.assertPart(
-        Path.of("../docs/metrics.md"), "metrics, made by MetricCatalogTest", table.toString());
+        Path.of("../docs/reference/metrics.md"),
+        "metrics, made by MetricCatalogTest",
+        table.toString());
   }
 }

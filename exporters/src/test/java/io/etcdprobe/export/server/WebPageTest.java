@@ -88,7 +88,7 @@ class WebPageTest {
   @Test
   void shouldBeWhatTheDocumentLists() throws Exception {
     List<String> documented =
-        Files.readAllLines(Path.of("../docs/listener.md")).stream()
+        Files.readAllLines(Path.of("../docs/reference/listener.md")).stream()
             .filter(line -> line.startsWith("| `/"))
             .map(line -> line.substring(3, line.indexOf('`', 3)))
             .toList();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The etcd member on this machine. See docs/discovery.md for how it is found.
+ * The etcd member on this machine. See docs/reference/discovery.md for how it is found.
  *
  * @param distribution "kubeadm", "RKE2", "Debian package", "Docker" and so on; empty if unknown
  * @param running false if a data directory holds a member but etcd is stopped or has crashed

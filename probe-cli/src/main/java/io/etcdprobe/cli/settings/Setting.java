@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that can be set for a sidecar. From this one declaration come the key of the
  * configuration file, the option, the environment variable, the help, {@code --check-config} and
- * the row in docs/sidecar.md. Other commands make options of it as well ({@link SettingOptions}).
+ * the row in docs/reference/sidecar.md. Other commands make options of it as well ({@link
+ * SettingOptions}).
  *
  * @param <T> what a value is read as
  * @param key in the file: {@code probe.interval} is {@code interval} under {@code probe}

@@ -187,7 +187,7 @@ class CanStopIT {
     Path password = Files.writeString(data.resolve("password"), "secret");
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3, "--bcrypt-cost=4")) {
       List<String> commands = new ArrayList<>();
-      Files.readAllLines(Path.of("../docs/watch.md")).stream()
+      Files.readAllLines(Path.of("../docs/reference/watch.md")).stream()
           .filter(line -> line.matches("etcdctl (role|user grant-role) .*"))
           .forEach(line -> commands.add(line.substring("etcdctl ".length())));
       commands.addFirst("user add etcd-probe:secret");

@@ -63,7 +63,7 @@ class IopingUsageTest {
 
   @Test
   void shouldHaveEveryFlagOfOursInTheDocument() throws Exception {
-    String document = Files.readString(Path.of("../docs/ioping.md"));
+    String document = Files.readString(Path.of("../docs/reference/ioping.md"));
     List<String> ours =
         Arrays.stream(Flag.values())
             .filter(Flag::strict)

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * How a file system is set up, as far as that is known to hurt an etcd on it. All outputs take the
- * warnings from here. The figures were measured on Linux 6.18; docs/disk.md has them.
+ * warnings from here. The figures were measured on Linux 6.18; docs/reference/disk.md has them.
  *
  * @param type as in /proc/self/mountinfo: {@code ext4}, {@code btrfs}
  * @param mountOptions of the mount and of the superblock

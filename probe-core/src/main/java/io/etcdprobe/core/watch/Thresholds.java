@@ -4,8 +4,8 @@ package io.etcdprobe.core.watch;
  * The tuned numbers of the live rules. A number that comes from etcd, the kernel or a derivation is
  * declared where it is used, with its source. So is a plain half or double of another quantity.
  *
- * <p>{@code docs/thresholds.md} names the trace that changes when each of these is halved or
- * doubled. Use an existing threshold before you add one.
+ * <p>{@code docs/development/thresholds.md} names the trace that changes when each of these is
+ * halved or doubled. Use an existing threshold before you add one.
  */
 public final class Thresholds {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks each entry of known-errors.txt, and writes docs/errors.md from them. */
+/** Checks each entry of known-errors.txt, and writes docs/reference/errors.md from them. */
 class KnownErrorsTest {
 
   private static final String HEAD =
@@ -27,9 +27,9 @@ class KnownErrorsTest {
       # Known errors
 
       The errors of etcd, k3s, RKE2 and the kernel that [`etcd-probe explain`](explain.md) recognizes. Replace words in
-      capitals, such as `DATA_DIR`. The [runbook](runbook.md#before-you-start) shows how to set up `etcdctl`.
+      capitals, such as `DATA_DIR`. The [runbook](../runbook.md#before-you-start) shows how to set up `etcdctl`.
 
-      A test generates this page. To change it, see [Add an error](../CONTRIBUTING.md#add-an-error).
+      A test generates this page. To change it, see [Add an error](../../CONTRIBUTING.md#add-an-error).
 
       | error | cause | what it means and what to do |
       |---|---|---|
@@ -207,14 +207,14 @@ class KnownErrorsTest {
     for (ErrorEntry entry : KnownErrors.entries()) {
       String cause = entry.error().cause().key();
       page.append(
-          "| %s | [%s](runbook.md#%s) | %s |\n"
+          "| %s | [%s](../runbook.md#%s) | %s |\n"
               .formatted(
                   entry.title(),
                   cause,
                   cause,
                   entry.error().advice("the member").replace("|", "\\|")));
     }
-    Path file = Path.of("../docs/errors.md");
+    Path file = Path.of("../docs/reference/errors.md");
     String before = Files.exists(file) ? Files.readString(file) : "";
     if (!before.contentEquals(page)) {
       Files.writeString(file, page);

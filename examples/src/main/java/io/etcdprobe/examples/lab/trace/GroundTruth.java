@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What really happened during a trace: the part of its {@code .txt} file above the dashes. {@code
- * docs/traces.md} has the format. Times are nanoseconds since the first evaluation.
+ * docs/development/traces.md} has the format. Times are nanoseconds since the first evaluation.
  *
  * @param fromNanos the start of the scored period
  * @param toNanos its end

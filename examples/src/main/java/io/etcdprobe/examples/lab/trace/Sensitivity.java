@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class Sensitivity {
 
-  static final Path PAGE = Path.of("docs/thresholds.md");
+  static final Path PAGE = Path.of("docs/development/thresholds.md");
   private static final Path SOURCES = Path.of("probe-core/src/main/java");
   private static final Path ENGINE = SOURCES.resolve("io/etcdprobe/core/watch");
   static final Path THRESHOLDS = ENGINE.resolve("Thresholds.java");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replays every recorded trace. See {@code docs/traces.md}. */
+/** Replays every recorded trace. See {@code docs/development/traces.md}. */
 class CorpusTest {
 
   private static final Path TRACES = Path.of("lab/traces");

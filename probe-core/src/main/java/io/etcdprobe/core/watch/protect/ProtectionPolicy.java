@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether to move the leadership. It is a pure function of a {@link Situation} and a {@link
  * ProtectionState}. Like TiKV's evict-slow-store scheduler, it acts on one slow member only, and
- * keeps the leadership off that member for a recovery period. See {@code docs/protect.md}.
+ * keeps the leadership off that member for a recovery period. See {@code
+ * docs/guides/protect-the-leadership.md}.
  */
 public final class ProtectionPolicy {
 
