@@ -116,11 +116,20 @@ public record Incident(
         .orElse(null);
   }
 
-  /** Returns whether the leadership was at stake, or the culprit exited with a fatal error. */
+  /**
+   * Returns whether the leadership was at stake, the revision went back, or the culprit exited with
+   * a fatal error.
+   */
   public boolean critical() {
     return kind == Kind.LEADERSHIP
+        || revisionWentBack()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
             .anyMatch(event -> event.is(EventType.DIED));
+  }
+
+  /** Returns whether the cluster was restored from a snapshot without a revision bump. */
+  boolean revisionWentBack() {
+    return suspects.stream().anyMatch(suspect -> suspect.cause() == Cause.REVISION_WENT_BACK);
   }
 
   /** Returns whether too few members were left to elect a leader. */

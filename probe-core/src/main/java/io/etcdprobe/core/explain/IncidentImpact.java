@@ -33,10 +33,19 @@ final class IncidentImpact {
     Optional<String> api = text.failedRequests().or(text::slowApiRequests).or(text::etcdErrors);
     Stream<Optional<String>> ofEtcd =
         api.isPresent() ? Stream.empty() : Stream.of(text.quota(), text.slowEtcdRequests());
-    return Stream.concat(Stream.of(api, text.leases(), text.outage()), ofEtcd)
+    return Stream.concat(Stream.of(text.staleClients(), api, text.leases(), text.outage()), ofEtcd)
         .flatMap(Optional::stream)
         .limit(MAX_SENTENCES)
         .collect(Collectors.joining(" "));
+  }
+
+  /** Comes first, because it lasts after the cluster looks healthy again. */
+  private Optional<String> staleClients() {
+    return incident.revisionWentBack()
+        ? Optional.of(
+            "Any writes after the snapshot are lost. API servers and other clients that were not"
+                + " restarted keep outdated data and miss new writes.")
+        : Optional.empty();
   }
 
   /** Says "at least", because an API server doesn't log every failure and logs may be missing. */

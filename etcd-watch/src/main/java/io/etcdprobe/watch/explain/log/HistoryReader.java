@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -437,10 +438,14 @@ public final class HistoryReader {
             .toList();
     Working working = working(summaries);
     boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
+    List<Event> controlPlane = logs.controlPlane().events(members);
     List<Incident> incidents =
         new IncidentJudge(timing, excerpt)
                 .judge(
-                    named, MemberCoverage.withUnknown(members, named.events()), directory.others())
+                    named,
+                    MemberCoverage.withUnknown(members, named.events()),
+                    directory.others(),
+                    controlPlane)
                 .stream()
                 .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
                 .toList();
@@ -459,7 +464,7 @@ public final class HistoryReader {
             : working,
         IncidentJudge.planned(named, members, directory.others()),
         totals,
-        ControlPlaneImpact.add(incidents, logs.controlPlane().events(members), members));
+        ControlPlaneImpact.add(incidents, controlPlane, members));
   }
 
   /** The members whose metrics have how long each fdatasync took, or do not. */

@@ -183,6 +183,10 @@ enum KnownMessage {
   COMPACTED("finished scheduled compaction"),
   /** etcdserver/server.go and embed/etcd.go. */
   STARTED("starting an etcd server", "starting server... [version"),
+  /** mvcc/kvstore.go: a compaction that was pending when the database was opened. */
+  COMPACTION_RESUMED("resume scheduled compaction"),
+  /** mvcc/kvstore.go since 3.5: the revision of the database that was opened. */
+  REVISION("kvstore restored"),
   /** etcdserver/raft.go: has the member's identifier. */
   MEMBER(
       "starting local member", "restarting local member", "starting member ", "restarting member "),

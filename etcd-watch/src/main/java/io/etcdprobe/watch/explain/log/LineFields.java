@@ -97,6 +97,11 @@ final class LineFields {
     return ByteSearch.text(bytes, from, to);
   }
 
+  /** Returns the digits of a numeric JSON field; empty if the line has no such field. */
+  String digits(String field) {
+    return word(field, null).replaceFirst("\\D.*", "");
+  }
+
   /** The sum of {@code request size} and {@code response size}, in bytes. -1 counts as 0. */
   long sizes() {
     byte[] bytes = shape.bytes();

@@ -65,6 +65,8 @@ final class LogStream {
   private long campaign;
   private boolean worked;
   private boolean starting;
+  private boolean firstTerm;
+  private @Nullable String restoredRevision;
   private boolean ownVote;
   private boolean otherVotes;
   private String program = "";
@@ -197,6 +199,28 @@ final class LogStream {
   void worked(long at) {
     starting = false;
     worked |= asked(at);
+  }
+
+  /** Records the Raft term in which it became a follower. */
+  void term(String term) {
+    firstTerm = term.equals("1");
+  }
+
+  /**
+   * Records that it opens a database with this revision, and returns whether that was restored from
+   * a snapshot. The first leader has term 2, so data in term 1 can only come from a restore, which
+   * resets the term. An empty database has revision 1.
+   */
+  boolean opensRestored(String revision) {
+    boolean restored = firstTerm && !revision.isEmpty() && !revision.equals("1");
+    firstTerm = false;
+    restoredRevision = restored ? revision : null;
+    return restored;
+  }
+
+  /** Returns whether the database that it opened last was restored and has this revision. */
+  boolean restoredAt(String revision) {
+    return revision.equals(restoredRevision);
   }
 
   /** It stands for election; returns whether this is another one than before. */

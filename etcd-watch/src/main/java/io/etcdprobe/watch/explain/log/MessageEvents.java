@@ -42,6 +42,7 @@ final class MessageEvents {
           "invalid argument",
           "no such host",
           "tls: internal error",
+          "TLS handshake timeout",
           "context deadline exceeded");
 
   private static final String NO_SPACE = "no space left on device";
@@ -185,6 +186,17 @@ final class MessageEvents {
         writer.timing(
             words.seconds("heartbeat-interval", null), words.seconds("election-timeout", null));
         writer.started(line);
+      }
+      case REVISION -> {
+        String revision = words.digits("current-rev");
+        if (writer.opensRestored(revision)) {
+          line.quoted(EventType.RESTORED, "", "revision " + revision);
+        }
+      }
+      case COMPACTION_RESUMED -> {
+        if (writer.restoredAt(words.digits("scheduled-compact-revision"))) {
+          line.add(EventType.REVISION_BUMPED);
+        }
       }
       case MEMBER -> writer.id(words.word("local-member-id", "starting member "));
       case NAME -> {

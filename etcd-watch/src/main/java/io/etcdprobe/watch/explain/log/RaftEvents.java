@@ -68,6 +68,8 @@ final class RaftEvents {
       vote(line, id);
     } else if (words.contains(" switched to configuration voters=(")) {
       voters();
+    } else if (words.contains(" became follower at term ")) {
+      writer.term(words.word(null, "became follower at term "));
     } else if (!words.contains(" became ") && !words.contains(" received ")) {
       return;
     }

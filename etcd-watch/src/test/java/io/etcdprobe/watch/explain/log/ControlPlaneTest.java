@@ -92,6 +92,50 @@ class ControlPlaneTest {
   }
 
   @Test
+  void namesAPausedFollowerByItsIdIfItsLogHasNone() throws IOException {
+    Incident incident = only(explainRun("follower-paused", "*"));
+
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("f66c2326");
+    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(incident.missing())
+        .containsExactly(
+            "the name of f66c2326 (it may be m1, whose log has no member ID): etcdctl member list");
+    assertThat(incident.impact()).contains("kube-scheduler lost its lease");
+  }
+
+  @Test
+  void namesAPausedFollowerIfItsLogHasItsId() throws IOException {
+    read(
+        "m1.log",
+        """
+        {"level":"info","ts":"2026-12-27T20:50:00.000Z","msg":"triggering snapshot","local-member-id":"f66c232678bcc0a5"}
+        """
+            + Files.readString(RUNS.resolve("follower-paused/m1.log")));
+
+    Incident incident = only(explainRun("follower-paused", "m[23].log"));
+
+    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("m1");
+    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
+  }
+
+  @Test
+  void doesNotBlameTheCpuIfConnectionsAreNotAccepted() throws IOException {
+    for (String file : new String[] {"m2.log", "m3.log"}) {
+      read(
+          file,
+          Files.readString(RUNS.resolve("follower-paused").resolve(file))
+              .replace("net/http: TLS handshake timeout", "dial tcp 192.0.2.1:2380: i/o timeout"));
+    }
+
+    Incident incident = only(reader.explain("test"));
+
+    assertThat(incident.suspects())
+        .isNotEmpty()
+        .noneMatch(each -> each.cause() == Cause.CPU_STARVED);
+    assertThat(incident.missing()).first().asString().startsWith("the log of ");
+  }
+
+  @Test
   void blamesNobodyWithoutEtcdLogs() throws IOException {
     Explanation explanation = explainRun("follower-disk-hangs", "kube-*");
 

@@ -123,6 +123,10 @@ public enum EventType implements Keyed {
   COMPACTION(Weight.HINT, "compacted its database{took}"),
   /** Its process began. */
   STARTED(Weight.ANCHOR, "started{times}"),
+  /** It started from a restored snapshot. It is dropped if {@link #REVISION_BUMPED} follows. */
+  RESTORED(Weight.ANCHOR, "was restored without a revision bump"),
+  /** Its restored data is marked as compacted, which {@code --bump-revision} requires. */
+  REVISION_BUMPED(Weight.HINT, "was restored with a revision bump"),
   /** Its process was asked to end. */
   STOPPED(Weight.ANCHOR, "was stopped by a signal"),
   /** Its process exited with an error of its own. */

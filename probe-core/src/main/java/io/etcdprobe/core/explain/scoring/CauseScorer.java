@@ -103,6 +103,7 @@ final class CauseScorer {
     cluster();
     sharedStorage();
     expiredCertificates();
+    restore();
     rankStallBeforeDeadFollower();
   }
 
@@ -222,6 +223,8 @@ final class CauseScorer {
     List<Event> silent = incident.silent(member);
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM, silent);
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.unaware(member));
+    // A link that drops large packets has the same effect, so this is not strong.
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM + WEAK, incident.acceptedOnly(member));
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.ledOn(member));
     // It stood still, and its log has no fdatasync of a second.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.readLate(member));
@@ -328,6 +331,21 @@ final class CauseScorer {
     }
   }
 
+  /** A restore stops and starts every member, so those exits are part of it. */
+  private void restore() {
+    List<Event> restored = incident.course(EventType.RESTORED);
+    if (!restored.isEmpty()) {
+      add(Finding.CLUSTER, Cause.REVISION_WENT_BACK, DECISIVE, restored);
+      pool(
+          Cause.REVISION_WENT_BACK,
+          restored,
+          key ->
+              key.cause == Cause.REVISION_WENT_BACK
+                  || key.cause == Cause.MEMBER_DOWN
+                  || key.cause == Cause.STOPPED);
+    }
+  }
+
   /** Replaces explanations by one for the cluster, which is as strong as the strongest of them. */
   private void pool(Cause cause, List<Event> evidence, Predicate<Explanation> replaced) {
     List<Case> parts =
@@ -402,6 +420,9 @@ final class CauseScorer {
       boolean companion =
           (other.getKey().cause == explanation.cause
                   || (ENDS.contains(other.getKey().cause) && ENDS.contains(explanation.cause))
+                  // A restore is often the response to another problem.
+                  || other.getKey().cause == Cause.REVISION_WENT_BACK
+                  || explanation.cause == Cause.REVISION_WENT_BACK
                   || deadAndSlow(other.getKey(), explanation)
                   || deadAndSlow(explanation, other.getKey()))
               && other.getValue().odds >= STRONG

@@ -216,6 +216,20 @@ final class IncidentEvidence extends ProcessEvidence {
   }
 
   /**
+   * Returns the TLS handshakes with a member that timed out, if several peers had them and no other
+   * error. The member's kernel accepted the connections, so its network worked, but its process did
+   * not respond.
+   */
+  List<Event> acceptedOnly(String member) {
+    List<Event> failed =
+        where(about(member, EventType.UNREACHABLE), event -> !event.quote().isEmpty());
+    return several(failed)
+            && failed.stream().allMatch(event -> event.quote().equals("TLS handshake timeout"))
+        ? failed
+        : List.of();
+  }
+
+  /**
    * Reads of a follower that waited for the leader, though the leader was not late at that time, as
    * its own log has it. Then the follower was slow itself, or its path to the leader.
    */

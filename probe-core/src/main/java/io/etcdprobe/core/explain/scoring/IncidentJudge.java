@@ -71,15 +71,25 @@ public final class IncidentJudge {
     this.excerpt = excerpt;
   }
 
+  /** Returns the incidents that etcd's own sources show, the earliest first. */
+  public List<Incident> judge(
+      EventStore store, List<MemberCoverage> members, List<UnreadMember> others) {
+    return judge(store, members, others, List.of());
+  }
+
   /**
    * The incidents, the earliest first.
    *
    * @param store with the members' names
    * @param members the members, and what is known of them
    * @param others members that only these name
+   * @param controlPlane the events of API servers and controllers, which can confirm a restore
    */
   public List<Incident> judge(
-      EventStore store, List<MemberCoverage> members, List<UnreadMember> others) {
+      EventStore store,
+      List<MemberCoverage> members,
+      List<UnreadMember> others,
+      List<Event> controlPlane) {
     List<Event> all = store.events();
     LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
     Set<String> voters = voters(members, others);
@@ -88,6 +98,7 @@ public final class IncidentJudge {
     events.removeAll(LeadershipHistory.oldNews(events));
     events.removeAll(excerpt ? Set.of() : SlownessFilter.strayHandshakes(events));
     Set<String> neverStarted = AddedMembers.neverStarted(events, members);
+    events.removeAll(new Restores(events, controlPlane, members, voters.size()).harmless());
     events.removeAll(births(new EventTimeline(events), members));
     events.removeAll(lonely(new EventTimeline(events)));
     EventTimeline timeline = new EventTimeline(events);
@@ -306,7 +317,11 @@ public final class IncidentJudge {
             .min()
             .orElse(Long.MAX_VALUE);
     for (TimeRange span : spans(starts, List.of(), BIRTH_NANOS)) {
-      if (first < span.fromNanos() - BIRTH_NANOS) {
+      // Members that were connected before are not a new cluster, however short their logs are.
+      boolean ranBefore =
+          timeline.within(span.fromNanos() - BIRTH_NANOS, span.fromNanos()).stream()
+              .anyMatch(event -> event.is(EventType.CONNECTION_CLOSED));
+      if (first < span.fromNanos() - BIRTH_NANOS || ranBefore) {
         break;
       }
       long started =
@@ -323,7 +338,10 @@ public final class IncidentJudge {
                       .time()
                       .overlaps(span.fromNanos() - BIRTH_NANOS, span.toNanos() + BIRTH_NANOS))
               .count();
-      if (started * 2 > covered) {
+      boolean restored =
+          timeline.within(span.fromNanos(), span.toNanos() + BIRTH_NANOS).stream()
+              .anyMatch(event -> event.is(EventType.RESTORED));
+      if (started * 2 > covered && !restored) {
         long elected =
             timeline.within(span.toNanos(), span.toNanos() + BIRTH_NANOS).stream()
                 .filter(event -> event.type() == EventType.LEADER_FOUND)

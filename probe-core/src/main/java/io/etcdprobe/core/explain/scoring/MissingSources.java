@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -69,7 +70,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .filter(this::unread)
           .distinct()
           .limit(MOST_LOGS)
-          .map(this::logOf)
+          .map(member -> identityOf(member, course).orElse(logOf(member)))
           .toList();
     }
     List<String> missing = new ArrayList<>();
@@ -140,6 +141,33 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   private boolean unread(String member) {
     return !member.equals(Finding.CLUSTER)
         && members.stream().noneMatch(known -> known.member().equals(member));
+  }
+
+  /**
+   * Returns a request for the name behind an ID, if one of the logs that were read may be that
+   * member's. Such a log has no ID of its own, and does not name the member as a peer.
+   */
+  private Optional<String> identityOf(String member, List<Event> course) {
+    if (others.stream()
+        .noneMatch(other -> other.name().equals(member) && other.id().startsWith(member))) {
+      return Optional.empty();
+    }
+    Set<String> peers =
+        course.stream()
+            .filter(event -> event.peer().equals(member))
+            .map(Event::member)
+            .collect(Collectors.toSet());
+    String unidentified =
+        members.stream()
+            .filter(known -> known.id() == null && known.log() != null)
+            .map(MemberCoverage::member)
+            .filter(name -> !peers.contains(name) && !name.equals(MemberCoverage.UNKNOWN))
+            .collect(Collectors.joining(" or "));
+    return unidentified.isEmpty() || peers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the name of %s (it may be %s, whose log has no member ID): etcdctl member list"
+                .formatted(member, unidentified));
   }
 
   private String logOf(String member) {

@@ -1,0 +1,108 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which starts from a restored snapshot set the cluster's revision back. They don't if the
+ * revision was bumped, if a single member was restored and catches up with its leader, or if the
+ * snapshot is the seed of a new cluster.
+ *
+ * @param events of the members, the earliest first
+ * @param controlPlane the events of API servers and controllers
+ * @param members whose logs or metrics were read
+ * @param voters how many members the sources name
+ */
+record Restores(
+    List<Event> events, List<Event> controlPlane, List<MemberCoverage> members, int voters) {
+
+  /** Members are restored by hand, one after the other. */
+  private static final long GAP_NANOS = 600_000_000_000L;
+
+  /** A process writes its first line at most this long before it logs its start. */
+  private static final long OPENING_NANOS = 10_000_000_000L;
+
+  /** The line of a revision bump is the next one after that of the restore. */
+  private static final long BUMP_NANOS = 1_000_000_000L;
+
+  /** Returns the {@link EventType#RESTORED} events that don't show that the revision went back. */
+  Set<Event> harmless() {
+    Set<Event> harmless = new HashSet<>();
+    List<Event> bumps = IncidentEvents.where(events, each -> each.is(EventType.REVISION_BUMPED));
+    List<List<Event>> restores = new ArrayList<>();
+    for (Event event : IncidentEvents.where(events, each -> each.is(EventType.RESTORED))) {
+      if (bumped(event, bumps)) {
+        harmless.add(event);
+        continue;
+      }
+      if (restores.isEmpty()
+          || event.fromNanos() - restores.getLast().getLast().toNanos() > GAP_NANOS) {
+        restores.add(new ArrayList<>());
+      }
+      restores.getLast().add(event);
+    }
+    for (List<Event> restore : restores) {
+      boolean wentBack =
+          clientWasAhead(restore) || (tookOver(restore) && ranBefore(restore.getFirst()));
+      if (!wentBack) {
+        harmless.addAll(restore);
+      }
+    }
+    return harmless;
+  }
+
+  private static boolean bumped(Event restored, List<Event> bumps) {
+    return bumps.stream()
+        .filter(event -> event.member().equals(restored.member()))
+        .anyMatch(event -> event.within(restored.fromNanos(), restored.toNanos() + BUMP_NANOS));
+  }
+
+  /** Returns whether an API server then requested a revision that etcd no longer had. */
+  private boolean clientWasAhead(List<Event> restore) {
+    return controlPlane.stream()
+        .anyMatch(event -> soonAfter(restore, event) && event.quote().contains("future revision"));
+  }
+
+  /** Returns whether a majority was restored, or the first leader that a restored member found. */
+  private boolean tookOver(List<Event> restore) {
+    Set<String> restored = restore.stream().map(Event::member).collect(Collectors.toSet());
+    return restored.size() * 2 > voters
+        || events.stream()
+            .filter(event -> event.is(EventType.LEADER_FOUND) && soonAfter(restore, event))
+            .filter(event -> restored.contains(event.member()))
+            .limit(1)
+            .anyMatch(event -> restored.contains(event.peer()));
+  }
+
+  private boolean ranBefore(Event restored) {
+    long started =
+        events.stream()
+            .filter(event -> event.is(EventType.STARTED))
+            .filter(event -> event.within(restored.fromNanos() - GAP_NANOS, restored.toNanos()))
+            .filter(event -> event.member().equals(restored.member()))
+            .mapToLong(Event::toNanos)
+            .filter(at -> at <= restored.toNanos())
+            .max()
+            .orElse(restored.fromNanos());
+    boolean exited =
+        events.stream()
+            .anyMatch(event ->
+                event.is(EventType.STOPPED, EventType.CONNECTION_CLOSED)
+                    && event.toNanos() < started);
+    return exited
+        || members.stream()
+            .mapToLong(member -> member.time().fromNanos())
+            .anyMatch(from -> !LineOrder.is(from) && from < started - OPENING_NANOS);
+  }
+
+  private static boolean soonAfter(List<Event> restore, Event event) {
+    return event.within(restore.getFirst().fromNanos(), restore.getLast().toNanos() + GAP_NANOS);
+  }
+}
