@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -19,6 +20,7 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.finding.Cause;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What logs and metrics may tell of the past. */
 public final class Explanations {
@@ -78,6 +80,25 @@ public final class Explanations {
                 null,
                 List.of(sync, elected, measured),
                 12,
+                List.of())));
+  }
+
+  /** The quorum was lost without m2 and m3, and these members are named as down. */
+  public static Explanation withoutQuorum(String... named) {
+    TimeRange time = new TimeRange(NIGHT, NIGHT + 20 * SECOND);
+    return explanation(
+        List.of(
+            new Incident(
+                time,
+                Incident.Kind.LEADERSHIP,
+                0,
+                Stream.of(named)
+                    .map(each -> new Suspect(each, Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of()))
+                    .toList(),
+                List.of(),
+                new LeaderOutage(time, true, "m1", "m1", false, 3, List.of("m2", "m3")),
+                List.of(),
+                0,
                 List.of())));
   }
 

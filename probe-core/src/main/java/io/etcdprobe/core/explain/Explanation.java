@@ -242,11 +242,11 @@ public record Explanation(
 
   /** Why there is no result, for {@link Status#UNKNOWN}. */
   public String unknown() {
-    if (!totals.isEmpty()) {
-      return "a single scrape shows totals, but not when anything happened";
-    }
     if (working == Working.INCOMPLETE) {
       return "no incident in the part of the input that was used";
+    }
+    if (!totals.isEmpty()) {
+      return "a single scrape shows totals, but not when anything happened";
     }
     long lines =
         sources.stream()

@@ -44,9 +44,12 @@ public record Incident(
   /**
    * Orders incidents from the worst to the mildest. The length says little about a slow period (one
    * long fdatasync is a single line), so slow periods with a known cause come before the others.
+   * Lost data needs a repair, so only a quorum that is still lost comes before it.
    */
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing(Incident::critical)
+          .thenComparing(Incident::stillWithoutQuorum)
+          .thenComparing(Incident::dataLost)
           .thenComparing(Incident::kind)
           .thenComparing(Incident::quorumLost)
           .thenComparingInt(Incident::elections)
@@ -117,12 +120,13 @@ public record Incident(
   }
 
   /**
-   * Returns whether the leadership was at stake, the revision went back, or the culprit exited with
-   * a fatal error.
+   * Returns whether the leadership was at stake, the revision went back, or the culprit lost its
+   * data or exited with a fatal error.
    */
   public boolean critical() {
     return kind == Kind.LEADERSHIP
         || revisionWentBack()
+        || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
             .anyMatch(event -> event.is(EventType.DIED));
   }
@@ -130,6 +134,14 @@ public record Incident(
   /** Returns whether the cluster was restored from a snapshot without a revision bump. */
   boolean revisionWentBack() {
     return suspects.stream().anyMatch(suspect -> suspect.cause() == Cause.REVISION_WENT_BACK);
+  }
+
+  private boolean stillWithoutQuorum() {
+    return kind == Kind.LEADERSHIP && outage != null && outage.quorumLost() && !outage.ended();
+  }
+
+  private boolean dataLost() {
+    return culprit().filter(culprit -> culprit.cause() == Cause.DATA_LOST).isPresent();
   }
 
   /** Returns whether too few members were left to elect a leader. */

@@ -42,6 +42,9 @@ public record LogName(String key, String label, String directory, String file, P
               "[^_/]+_(?<where>[^_/]+)_[0-9a-f-]{32,36}/(?<program>[^/]+))/\\d+\\.log",
               // /var/log/containers
               "(?<where>[^_/]+)_[^_/]+_(?<program>[^/]+))-[0-9a-f]{64}\\.log",
+              // openshift-install gather bootstrap
+              "(?:control-plane/|(?=bootstrap/))(?<where>[^/]+)/containers/(?<program>[^_/]+))"
+                  + "-[0-9a-f]{64}\\.log",
               // must-gather
               "(?<where>[^/]+)/(?<program>[^/]+)/\\k<program>/logs)/(?:rotated/)?[^/]+\\.log",
               // talosctl support
@@ -74,10 +77,10 @@ public record LogName(String key, String label, String directory, String file, P
       Pattern.compile(
           "^(dmesg|journal|logs?)[-_.]|([-_.](logs?|journal|dmesg|etcd|k3s|rke2)){1,3}$");
 
-  /** An address, or a name with a number that is neither a date nor a way of counting files. */
+  /** An address, or a name with a number that is no date, container ID or way of counting files. */
   private static final Pattern HOST =
       Pattern.compile(
-          "(?i)(?!(?:paste|logs?|file|out|output|part|dump|export|excerpt|snippet|attachment|tmp"
+          "(?i)(?!crictl_|(?:paste|logs?|file|out|output|part|dump|export|excerpt|snippet|attachment|tmp"
               + "|issue|case|ticket|incident|error)[-_.]?\\d+$|(?:k[038]s|rke2)\\D*$|.*\\d{6})"
               + "[a-z][a-z_.-]*\\d[\\w.-]*|\\d+(?:\\.\\d+){3}");
 
@@ -95,6 +98,8 @@ public record LogName(String key, String label, String directory, String file, P
           "etcd",
           "containers",
           "pods",
+          "sos_commands",
+          "crio",
           "messages",
           "syslog");
 

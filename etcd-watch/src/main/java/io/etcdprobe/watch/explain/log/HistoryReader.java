@@ -22,6 +22,8 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.explain.errors.KnownErrors;
+import io.etcdprobe.watch.explain.input.LogName;
+import io.etcdprobe.watch.explain.input.Program;
 import io.etcdprobe.watch.explain.log.MetricsSources.Scraped;
 import io.etcdprobe.watch.explain.log.ParallelLogs.InputFile;
 import io.etcdprobe.watch.explain.metrics.PrometheusServer;
@@ -372,7 +374,8 @@ public final class HistoryReader {
       logs.read(in, name, path);
       problem = logs.problem();
     } catch (IOException cut) {
-      truncated = true;
+      // A broken manifest or another program's log hides nothing about etcd.
+      truncated |= LogName.of(path).program() != Program.OTHER;
       problem = TRUNCATED + Decompression.reason(cut);
     }
     return new SourceFacts(

@@ -76,7 +76,7 @@ final class MessageEvents {
       case FDATASYNC -> took(line, EventType.SLOW_FDATASYNC, "took", "sync duration of ");
       case HEARTBEAT -> took(line, EventType.LATE_HEARTBEAT, "exceeded-duration", " for ");
       case REQUEST -> request(line);
-      case READ_INDEX -> line.add(EventType.SLOW_READ_INDEX);
+      case READ_INDEX -> took(line, EventType.SLOW_READ_INDEX, "retry-timeout", null);
       case STREAM_LOST -> {
         writer.id(words.word("local-member-id", null));
         lost(line, words.word("remote-peer-id", "with peer "));
@@ -198,7 +198,12 @@ final class MessageEvents {
           line.add(EventType.REVISION_BUMPED);
         }
       }
-      case MEMBER -> writer.id(words.word("local-member-id", "starting member "));
+      case MEMBER -> {
+        writer.id(words.word("local-member-id", "starting member "));
+        if (!words.contains("restarting ")) {
+          line.add(EventType.STARTED_EMPTY);
+        }
+      }
       case NAME -> {
         writer.name(words.word(null, "name = "));
         writer.opened(line.at());

@@ -30,6 +30,10 @@ class LogNameTest {
           ETCD,       etcd-cp1,   logs/cp1/containers/etcd-cp1_kube-system_etcd-CID.log
           ETCD,       etcd-cp1,   podlogs/kube-system/etcd-cp1/logs/etcd.txt
           UNKNOWN,    etcd-cp1,   cp2-2026-12-01_06_30_00/rke2/podlogs/kube-system-etcd-cp1-previous
+          ETCD,       192.0.2.1,  log-bundle/control-plane/192.0.2.1/containers/etcd-member-CID.log
+          OTHER,      192.0.2.1,  control-plane/192.0.2.1/containers/etcd-metrics-CID.log
+          API_SERVER, bootstrap,  log-bundle/bootstrap/containers/kube-apiserver-CID.log
+          UNKNOWN,    '',         renamed/sos_commands/crio/containers/crictl_logs_-t_0f0f
           UNKNOWN,    cp2,        cp2-2026-12-01_06_30_00/journald/k3s
           UNKNOWN,    m1,         /var/m1.log.2.gz
           UNKNOWN,    m1,         m1-etcd.txt
@@ -45,6 +49,13 @@ class LogNameTest {
   void findsTheProgramAndTheNode(Program program, String label, String path) {
     assertThat(of(path).program()).isEqualTo(program);
     assertThat(of(path).label()).isEqualTo(label);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"containers", "containers/logs"})
+  void findsTheDirectoryOfARenamedSosreport(String below) {
+    assertThat(of("cp1/sos_commands/crio/" + below + "/crictl_logs_-t_0f0f").directory())
+        .isEqualTo("cp1");
   }
 
   @ParameterizedTest

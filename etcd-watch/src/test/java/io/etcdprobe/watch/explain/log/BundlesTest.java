@@ -23,6 +23,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Support bundles: which of their files are from members, and what the members are called. */
@@ -79,6 +80,62 @@ class BundlesTest {
       assertThat(each.members()).map(MemberCoverage::member).containsExactlyInAnyOrder(names);
     }
     return explanation;
+  }
+
+  @Test
+  void callsMembersWithOneNameByTheirNodesInAnInstallerBundle() {
+    String start = zap("30:00", "embed/etcd", "\"starting an etcd server\",\"name\":\"localhost\"");
+    String file = "control-plane/%s/containers/etcd-member-" + "ab".repeat(32) + ".log";
+    files.put(file.formatted("192.0.2.1"), start + member("30:01", THIRD, FIRST, SECOND));
+    files.put(file.formatted("192.0.2.2"), start + member("30:01", THIRD, SECOND, FIRST));
+
+    assertMembers("192.0.2.1", "192.0.2.2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"starting, 1", "restarting, 0"})
+  void findsAMemberThatReturnsWithoutData(String start, int losses) {
+    String elected = "\"raft.node: %s elected leader " + FIRST + " at term 2\"";
+    files.put(
+        "m1.log",
+        zap("20:00", "raft/node", elected.formatted(FIRST))
+            + zap(
+                "30:01",
+                "rafthttp/peer_status",
+                "\"peer became active\",\"peer-id\":\"" + SECOND + "\""));
+    files.put(
+        "m2.log",
+        zap("20:00", "raft/node", elected.formatted(SECOND))
+            + member("30:00", THIRD, SECOND, FIRST).replace("restarting", start));
+
+    assertThat(events(assertMembers("m1", "m2"), EventType.DATA_LOST)).hasSize(losses);
+  }
+
+  private static String working() {
+    return zap("20:00", "mvcc/kvstore_compaction", "\"finished scheduled compaction\"");
+  }
+
+  @Test
+  void findsNoIncidentInOneRetriedRead() {
+    String retried =
+        "\"waiting for ReadIndex response took too long, retrying\",\"retry-timeout\":\"500ms\"";
+    String once = working() + zap("30:00", "etcdserver/v3_server", retried);
+    String twice = once + zap("30:01", "etcdserver/v3_server", retried);
+    String timedOut =
+        working()
+            + zap("30:00", "etcdserver/v3_server", "\"timed out waiting for read index response\"");
+
+    assertThat(explained(Map.of("m1.log", once)).status()).isEqualTo(Explanation.Status.QUIET);
+    assertThat(explained(Map.of("m1.log", twice)).incidents()).hasSize(1);
+    assertThat(explained(Map.of("m1.log", timedOut)).incidents()).hasSize(1);
+  }
+
+  @Test
+  void ignoresAManifestThatIsNotValidJson() {
+    files.put("m1.log", working());
+    files.put("config.yaml", "{\n  \"node-label\": [\"a\"],\n  \"token\": REDACTED\n}\n");
+
+    assertThat(explained(files).status()).isEqualTo(Explanation.Status.QUIET);
   }
 
   private static List<String> problems(Explanation explanation) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Incidents, and what an explanation comes to, in few words. */
@@ -118,7 +119,7 @@ public final class IncidentSummary {
     return tally + (quorumLost ? ", and the quorum was lost" : "");
   }
 
-  /** Returns all members that the quorum lacked if each is a named suspect, or else the culprit. */
+  /** Returns the culprit, with all members that the quorum lacked if each is a named suspect. */
   private static String culprits(Incident incident, Blame blame) {
     LeaderOutage outage = incident.outage();
     List<String> named =
@@ -126,11 +127,12 @@ public final class IncidentSummary {
             .filter(each -> each.confidence() != null)
             .map(Suspect::member)
             .toList();
-    return outage != null
-            && outage.out().contains(blame.member())
-            && named.containsAll(outage.out())
-        ? String.join(" and ", outage.out())
-        : blame.member();
+    if (outage == null || !named.containsAll(outage.out())) {
+      return blame.member();
+    }
+    return Stream.concat(outage.out().stream(), Stream.of(blame.member()))
+        .distinct()
+        .collect(Collectors.joining(" and "));
   }
 
   /** Returns what happened to the leadership, such as {@code 2 elections}, if anything did. */

@@ -9,6 +9,7 @@ import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplainTextTest {
@@ -59,6 +60,14 @@ class ExplainTextTest {
         .contains(
             "m1 had 80 slow requests, up to 3.2s: 62 lists of pods/* (4100 keys, 31 MB on average)"
                 + " (m1.log:18)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m2 m3, m2 and m3", "m3 m2, m2 and m3", "m2, m2", "m1 m2 m3, m2 and m3 and m1"})
+  void closesWithAllMembersThatWereDownIfEachIsNamed(String named, String culprits) {
+    assertThat(
+            text(Explanations.withoutQuorum(named.split(" ", -1)), PLAIN).replaceAll("\\s+", " "))
+        .contains("EXPLAINED: " + culprits + " caused the incident, and the quorum was lost.");
   }
 
   @Test

@@ -127,6 +127,10 @@ public enum EventType implements Keyed {
   RESTORED(Weight.ANCHOR, "was restored without a revision bump"),
   /** Its restored data is marked as compacted, which {@code --bump-revision} requires. */
   REVISION_BUMPED(Weight.HINT, "was restored with a revision bump"),
+  /** It found no data at its start and created a new WAL, as every new member does. */
+  STARTED_EMPTY(Weight.HINT, "started without data{times}"),
+  /** It started without data although it had run before, and its peers had kept theirs. */
+  DATA_LOST(Weight.ANCHOR, "had run before, but started without data{times}"),
   /** Its process was asked to end. */
   STOPPED(Weight.ANCHOR, "was stopped by a signal"),
   /** Its process exited with an error of its own. */
@@ -179,6 +183,7 @@ public enum EventType implements Keyed {
               DIED,
               OUT_OF_MEMORY,
               DATA_DAMAGED,
+              DATA_LOST,
               DESCRIPTORS_EXHAUSTED,
               NAME_UNRESOLVED,
               DATABASE_LOCKED,

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ public final class MemberDirectory {
       if (!source.id().isEmpty()) {
         byId.computeIfAbsent(source.id(), id -> bestName(id, sources, peers));
       }
+    }
+    for (String name : shared(sources, byId)) {
+      byId.putAll(byNode(name, sources, byId));
     }
     Set<String> shared = shared(sources, byId);
     for (SourceSummary source : sources) {
@@ -136,6 +140,29 @@ public final class MemberDirectory {
     }
     ids.values().removeIf(each -> each.size() == 1);
     return ids.keySet();
+  }
+
+  /**
+   * Returns the nodes, by ID, of members that ran with the same name at the same time, as they do
+   * if all hosts are called localhost. It is empty unless each has a node of its own.
+   */
+  private static Map<String, String> byNode(
+      String name, List<SourceSummary> sources, Map<String, String> byId) {
+    List<SourceSummary> logs =
+        sources.stream().filter(each -> each.log() && name.equals(byId.get(each.id()))).toList();
+    Map<String, String> nodes = new HashMap<>();
+    boolean together = false;
+    for (SourceSummary log : logs) {
+      nodes.merge(log.id(), log.label(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+      together |=
+          logs.stream()
+              .filter(other -> !other.id().equals(log.id()))
+              .anyMatch(
+                  other -> other.time().overlaps(log.time().fromNanos(), log.time().toNanos()));
+    }
+    boolean distinct =
+        !nodes.containsValue("") && Set.copyOf(nodes.values()).size() == nodes.size();
+    return together && distinct ? nodes : Map.of();
   }
 
   /** A member that replaced another one has its name and its address. */

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.LeaderOutage;
@@ -13,6 +14,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
+import io.etcdprobe.core.finding.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,7 +92,7 @@ public final class IncidentJudge {
       List<MemberCoverage> members,
       List<UnreadMember> others,
       List<Event> controlPlane) {
-    List<Event> all = store.events();
+    List<Event> all = EmptyStarts.replace(store.events(), members);
     LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
     Set<String> voters = voters(members, others);
     Joins joins = new Joins(PlannedMoves.replace(all, members), members);
@@ -162,6 +164,9 @@ public final class IncidentJudge {
                       || event.within(span.fromNanos(), span.toNanos()))
               .toList();
       Incident incident = incident(span, course, cluster, Kind.SLOW);
+      if (incident.culprit().isEmpty() && signs.onlyOneShortWait(course)) {
+        continue;
+      }
       if (excerpt
           || !incident.suspects().isEmpty()
           || course.stream().anyMatch(event -> event.type().anchors())) {
@@ -403,7 +408,7 @@ public final class IncidentJudge {
         span,
         kind,
         elections,
-        downFirst(new Ranking(suspects).suspects(shown), outage),
+        brokenFirst(downFirst(new Ranking(suspects).suspects(shown), outage), evidence),
         new MissingSources(cluster.members, cluster.others, evidence.from(), evidence.to())
             .of(suspects, outage, course, leader),
         outage,
@@ -430,6 +435,28 @@ public final class IncidentJudge {
             || CauseScorer.ENDS.contains(suspects.getFirst().cause())
         ? suspects
         : Stream.concat(down.stream(), suspects.stream()).distinct().toList();
+  }
+
+  /**
+   * Puts a member that needs a repair before one that was only down and has started again, because
+   * the next step is about the first suspect.
+   */
+  private static List<Suspect> brokenFirst(List<Suspect> suspects, IncidentEvidence evidence) {
+    if (suspects.isEmpty()
+        || !onlyDown(suspects.getFirst())
+        || evidence.of(suspects.getFirst().member(), EventType.STARTED).stream()
+            .noneMatch(start -> start.toNanos() >= evidence.began())) {
+      return suspects;
+    }
+    Stream<Suspect> broken =
+        suspects.stream()
+            .filter(each -> each.confidence() == Confidence.HIGH)
+            .filter(each -> each.cause() == Cause.DATA_LOST || each.cause() == Cause.DATA_DAMAGED);
+    return Stream.concat(broken, suspects.stream()).distinct().toList();
+  }
+
+  private static boolean onlyDown(Suspect suspect) {
+    return suspect.cause() == Cause.MEMBER_DOWN || suspect.cause() == Cause.STOPPED;
   }
 
   /** As much of the course as may be shown, in order of time. */

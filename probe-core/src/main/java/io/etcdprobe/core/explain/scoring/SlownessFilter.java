@@ -88,6 +88,18 @@ final class SlownessFilter {
   }
 
   /**
+   * Returns whether the only sign of trouble is one read that etcd retried. It retries every 500ms,
+   * so the read waited for less than a second, and such a request is no incident either.
+   */
+  boolean onlyOneShortWait(List<Event> course) {
+    List<Event> signs = IncidentEvents.where(course, this::contain);
+    return !excerpt
+        && IncidentEvents.count(signs) == 1
+        && signs.stream().allMatch(sign -> sign.is(EventType.SLOW_READ_INDEX))
+        && signs.stream().anyMatch(sign -> sign.atLeastSeconds() < Event.FELT_SECONDS);
+  }
+
+  /**
    * Returns the failed TLS handshakes that did not repeat. A member retries every few seconds at
    * least, so these came from a stray client.
    *

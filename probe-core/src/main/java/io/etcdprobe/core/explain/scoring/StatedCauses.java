@@ -57,6 +57,7 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
       causes.removed(member);
       causes.higherTerm(member);
       causes.storage(member);
+      taker.add(member, Cause.DATA_LOST, DECISIVE, incident.of(member, EventType.DATA_LOST));
       taker.add(
           member, Cause.SNAPSHOT_FAILED, STRONG, incident.about(member, EventType.SNAPSHOT_FAILED));
       taker.add(member, Cause.NAME_LOOKUP, STRONG, incident.of(member, EventType.NAME_UNRESOLVED));
@@ -98,6 +99,9 @@ record StatedCauses(IncidentEvidence incident, Taker taker) {
               && !incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()
           ? Cause.NAME_LOOKUP
           : cause;
+    }
+    if (!incident.of(member, EventType.DATA_LOST).isEmpty()) {
+      return Cause.DATA_LOST;
     }
     if (!incident.of(member, EventType.STOPPED).isEmpty()) {
       return Cause.STOPPED;

@@ -1,0 +1,98 @@
+package io.etcdprobe.core.explain.scoring;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the members that came back with an empty data directory. etcd logs no error for this if it
+ * cannot ask a quorum at its start.
+ *
+ * <p>Other starts without data are harmless. A member that was removed and added again has a new
+ * ID, so it has not run before. In a rebuilt cluster, no peer has kept its data. A restored member
+ * starts with data.
+ */
+final class EmptyStarts {
+
+  /** A start without data, and when the member last worked before it. */
+  private record Return(Event start, long workedNanos) {}
+
+  private EmptyStarts() {}
+
+  /**
+   * Returns the events with {@link EventType#DATA_LOST} for each start that shows a loss, and
+   * without the other starts without data.
+   *
+   * @param events in order of time
+   */
+  static List<Event> replace(List<Event> events, List<MemberCoverage> members) {
+    List<Event> result = new ArrayList<>(events);
+    Map<String, Long> worked = new HashMap<>();
+    Map<String, Long> emptied = new HashMap<>();
+    Map<String, Return> returns = new HashMap<>();
+    for (Event event : byLatestTime(events)) {
+      switch (event.type()) {
+        case LEADER_FOUND, BECAME_LEADER, COMPACTION, SLOW_APPLY ->
+            worked.put(event.member(), event.toNanos());
+        case STARTED_EMPTY -> {
+          emptied.put(event.member(), event.fromNanos());
+          Long before = worked.get(event.member());
+          if (before != null && before < event.fromNanos()) {
+            worked.remove(event.member());
+            returns.put(event.member(), new Return(event, before));
+          }
+        }
+        case PEER_ACTIVE -> {
+          Return back = returns.get(event.peer());
+          if (back != null
+              && emptied.getOrDefault(event.member(), Long.MIN_VALUE) < back.workedNanos
+              && loggedBefore(members, event.member(), back.workedNanos)) {
+            result.set(events.indexOf(back.start), lost(back.start));
+            returns.remove(event.peer());
+          }
+        }
+        default -> {}
+      }
+    }
+    result.removeIf(event -> event.type() == EventType.STARTED_EMPTY);
+    return result;
+  }
+
+  /**
+   * Returns the events of lines with a time. Raft's lines in etcd 3.4 have whole seconds, so by
+   * their earliest time a new member would have a leader before it starts.
+   */
+  private static List<Event> byLatestTime(List<Event> events) {
+    if (events.stream().noneMatch(event -> event.type() == EventType.STARTED_EMPTY)) {
+      return List.of();
+    }
+    return events.stream()
+        .filter(event -> !event.origin().metrics() && !LineOrder.is(event.fromNanos()))
+        .sorted(Comparator.comparingLong(Event::toNanos))
+        .toList();
+  }
+
+  /** Returns whether a peer's log is old enough to show that it did not start without data too. */
+  private static boolean loggedBefore(List<MemberCoverage> members, String peer, long nanos) {
+    return members.stream()
+        .anyMatch(each -> each.member().equals(peer) && each.time().fromNanos() <= nanos);
+  }
+
+  private static Event lost(Event start) {
+    return new Event(
+        EventType.DATA_LOST,
+        start.member(),
+        null,
+        start.time(),
+        1,
+        null,
+        start.origin(),
+        List.of());
+  }
+}
