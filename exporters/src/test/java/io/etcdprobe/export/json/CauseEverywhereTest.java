@@ -28,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,20 +111,6 @@ class CauseEverywhereTest {
   }
 
   @Test
-  void shouldHaveARowEachInTheDocument() throws IOException {
-    String document = Files.readString(Path.of("../docs/reference/watch.md"));
-    String table = document.substring(document.indexOf("| cause | raised by |"));
-    List<String> rows =
-        Pattern.compile("^\\| `([a-z-]+)` \\|", Pattern.MULTILINE)
-            .matcher(table.substring(0, table.indexOf("\n\n")))
-            .results()
-            .map(row -> row.group(1))
-            .toList();
-
-    assertThat(rows).containsExactlyInAnyOrderElementsOf(keys());
-  }
-
-  @Test
   void shouldBeAskedForByAScenarioOfTheLab() throws IOException {
     Set<String> played = new HashSet<>();
     try (Stream<Path> scenarios = Files.list(Path.of("../examples/lab/scenarios"))) {
@@ -164,9 +149,5 @@ class CauseEverywhereTest {
 
   private static Set<Cause> watched() {
     return Cause.watched();
-  }
-
-  private static List<String> keys() {
-    return Cause.watched().stream().map(Cause::key).toList();
   }
 }

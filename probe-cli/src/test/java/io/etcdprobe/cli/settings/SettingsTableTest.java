@@ -12,7 +12,7 @@ class SettingsTableTest {
   @Test
   void shouldBeInTheDocumentation() throws IOException {
     Generated.assertPart(
-        Path.of("../docs/reference/sidecar.md"),
+        Path.of("../docs/reference/configuration.md"),
         "settings, made by SettingsTableTest",
         "| key | option | variable | default | meaning |\n|---|---|---|---|---|\n"
             + SidecarOptions.SETTINGS.stream().map(SettingsTableTest::row).collect(joining()));
