@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.Event;
@@ -227,7 +228,7 @@ public record Explanation(
     if (!incidents.isEmpty() || members.isEmpty() || measured) {
       return Optional.empty();
     }
-    String names = others.stream().map(UnreadMember::name).collect(Collectors.joining(" and "));
+    String names = WordList.of(others.stream().map(UnreadMember::name).toList());
     return Optional.of(
         (names.isEmpty() ? "" : "Add the logs of " + names + ". ")
             + "Logs do not show fsync delays under 1s. Add the metrics of all members.");

@@ -120,11 +120,12 @@ public record Incident(
   }
 
   /**
-   * Returns whether the leadership was at stake, the revision went back, or the culprit lost its
-   * data or exited with a fatal error.
+   * Returns whether the leadership was at stake, a controller lost its lease, the revision went
+   * back, or the culprit lost its data or exited with a fatal error.
    */
   public boolean critical() {
     return kind == Kind.LEADERSHIP
+        || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
         || revisionWentBack()
         || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -91,7 +92,7 @@ final class IncidentImpact {
       List<String> names = members(lost);
       long count = count(lost);
       return Optional.of(
-          list(names)
+          WordList.of(names)
               + (names.size() == 1 ? " lost its lease" : " lost their leases")
               + (count > names.size() ? " " + count + " times." : "."));
     }
@@ -100,7 +101,8 @@ final class IncidentImpact {
         ? Optional.empty()
         : Optional.of(
             "%s had %s."
-                .formatted(list(members(failed)), plural(count(failed), "failed lease request")));
+                .formatted(
+                    WordList.of(members(failed)), plural(count(failed), "failed lease request")));
   }
 
   /** Says "at least", because a member notices a lost leader only after the election timeout. */
@@ -156,13 +158,6 @@ final class IncidentImpact {
 
   private static List<String> members(List<Event> events) {
     return events.stream().map(Event::member).distinct().sorted().toList();
-  }
-
-  private static String list(List<String> names) {
-    int last = names.size() - 1;
-    return last == 0
-        ? names.getFirst()
-        : String.join(", ", names.subList(0, last)) + " and " + names.getLast();
   }
 
   private static String plural(long count, String noun) {

@@ -89,6 +89,8 @@ class ControlPlaneTest {
             "At least 52 API requests failed or timed out (etcdserver: request timed out)."
                 + " kube-controller-manager and kube-scheduler lost their leases.");
     assertThat(incident.course()).filteredOn(event -> event.is(EventType.LEASE_LOST)).hasSize(2);
+    assertThat(incident.elections()).isZero();
+    assertThat(incident.critical()).isTrue();
   }
 
   @Test

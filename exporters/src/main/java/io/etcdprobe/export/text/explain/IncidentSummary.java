@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Blame;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Incidents, and what an explanation comes to, in few words. */
@@ -66,7 +66,7 @@ public final class IncidentSummary {
 
   private static String explained(Explanation explanation) {
     List<Incident> incidents = explanation.incidents();
-    Blame first = explanation.blames().getFirst();
+    Blame first = headlineBlame(explanation).orElseThrow();
     if (incidents.stream().min(Incident.WORST_FIRST).flatMap(Incident::culprit).isEmpty()) {
       return "no cause found for the worst of %d incidents; %s caused %s: %s"
           .formatted(
@@ -90,14 +90,14 @@ public final class IncidentSummary {
 
   /** {@code no quorum without m1 and m2}. */
   public static String withoutQuorum(LeaderOutage outage) {
-    return "no quorum without " + String.join(" and ", outage.out());
+    return "no quorum without " + WordList.of(outage.out());
   }
 
   /** Returns how many incidents have a known cause: {@code m1 caused 2 of 3 incidents}. */
   static String tally(Explanation explanation, UnaryOperator<String> names) {
     List<Incident> incidents = explanation.incidents();
     String all = Quantity.count(incidents.size(), "incident", "incidents");
-    Blame first = explanation.blames().stream().findFirst().orElse(null);
+    Blame first = headlineBlame(explanation).orElse(null);
     String some =
         first == null || incidents.size() == 1 ? "the incident" : first.incidents() + " of " + all;
     String tally;
@@ -119,6 +119,16 @@ public final class IncidentSummary {
     return tally + (quorumLost ? ", and the quorum was lost" : "");
   }
 
+  /** Returns the blame for the worst incident that has a culprit. */
+  private static Optional<Blame> headlineBlame(Explanation explanation) {
+    return explanation.incidents().stream()
+        .sorted(Incident.WORST_FIRST)
+        .flatMap(incident -> incident.culprit().stream())
+        .flatMap(culprit ->
+            explanation.blames().stream().filter(blame -> blame.member().equals(culprit.member())))
+        .findFirst();
+  }
+
   /** Returns the culprit, with all members that the quorum lacked if each is a named suspect. */
   private static String culprits(Incident incident, Blame blame) {
     LeaderOutage outage = incident.outage();
@@ -130,9 +140,8 @@ public final class IncidentSummary {
     if (outage == null || !named.containsAll(outage.out())) {
       return blame.member();
     }
-    return Stream.concat(outage.out().stream(), Stream.of(blame.member()))
-        .distinct()
-        .collect(Collectors.joining(" and "));
+    return WordList.of(
+        Stream.concat(outage.out().stream(), Stream.of(blame.member())).distinct().toList());
   }
 
   /** Returns what happened to the leadership, such as {@code 2 elections}, if anything did. */

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -50,8 +51,7 @@ record IncidentText(
     LeaderOutage outage = incident.outage();
     if (outage != null && outage.quorumLost()) {
       return "No quorum without %s; %s"
-          .formatted(
-              layout.name(String.join(" and ", outage.out())), culprit.orElse("cause unknown"));
+          .formatted(layout.name(WordList.of(outage.out())), culprit.orElse("cause unknown"));
     }
     return culprit
         .or(() -> IncidentSummary.effect(incident).map(each -> "Cause unknown (" + each + ")"))
@@ -167,7 +167,7 @@ record IncidentText(
             .toList();
     return down.containsAll(outage.out())
         ? "Start %s first, to restore the quorum. "
-            .formatted(layout.name(String.join(" and ", outage.out())))
+            .formatted(layout.name(WordList.of(outage.out())))
         : "";
   }
 
@@ -196,7 +196,7 @@ record IncidentText(
     List<String> logs = missingLogs();
     String first =
         logs.size() > 1
-            ? "the logs of " + String.join(" and ", logs) + " from that minute"
+            ? "the logs of " + WordList.of(logs) + " from that minute"
             : incident.missing().stream().findFirst().orElse("the logs and metrics of all members");
     layout.required(
         Priority.NEXT_STEP,

@@ -63,7 +63,7 @@ class ExplainTextTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"m2 m3, m2 and m3", "m3 m2, m2 and m3", "m2, m2", "m1 m2 m3, m2 and m3 and m1"})
+  @CsvSource({"m2 m3, m2 and m3", "m3 m2, m2 and m3", "m2, m2", "m1 m2 m3, 'm2, m3 and m1'"})
   void closesWithAllMembersThatWereDownIfEachIsNamed(String named, String culprits) {
     assertThat(
             text(Explanations.withoutQuorum(named.split(" ", -1)), PLAIN).replaceAll("\\s+", " "))

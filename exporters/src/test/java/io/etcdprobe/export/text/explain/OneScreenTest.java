@@ -133,6 +133,10 @@ class OneScreenTest {
     List<Incident> incidents = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Cause each = causes.get((causes.indexOf(cause) + i) % causes.size());
+      if (i > 0 && each == Cause.DATA_LOST) {
+        // Lost data would come before the incident under test.
+        each = Cause.MEMBER_DOWN;
+      }
       Cause second = each == Cause.CPU_STARVED ? Cause.DISK_STALL : Cause.CPU_STARVED;
       incidents.add(
           new Incident(

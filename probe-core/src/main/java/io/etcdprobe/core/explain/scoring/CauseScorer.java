@@ -133,10 +133,17 @@ final class CauseScorer {
     Map<String, List<Event>> warnings =
         incident.of(member, EventType.WARNED_OF).stream()
             .collect(Collectors.groupingBy(Event::peer, LinkedHashMap::new, Collectors.toList()));
-    warnings.forEach((key, all) ->
-        Cause.of(key)
-            .ifPresent(cause ->
-                add(member, cause, EFFECTS.contains(cause) ? WEAK : DECISIVE + several(all), all)));
+    warnings.forEach((key, all) -> Cause.of(key).ifPresent(cause -> warned(member, cause, all)));
+  }
+
+  private void warned(String member, Cause cause, List<Event> warnings) {
+    boolean quotaReached = !incident.course(EventType.QUOTA_REACHED).isEmpty();
+    if (quotaReached && (cause == Cause.QUOTA || cause == Cause.ALARM)) {
+      // All members hold the same keys, so the quota is not one member's fault.
+      add(Finding.CLUSTER, Cause.QUOTA, WEAK, warnings);
+    } else {
+      add(member, cause, EFFECTS.contains(cause) ? WEAK : DECISIVE + several(warnings), warnings);
+    }
   }
 
   private void volume(String member) {

@@ -316,6 +316,21 @@ class IncidentJudgeTest {
     assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
   }
 
+  @Test
+  void blamesNoMemberForTheQuotaEvenIfAWatchWarnedAboutEach() {
+    Culprit culprit =
+        only(Story.of("a", "b", "c")
+                .then(8, "a", EventType.WARNED_OF, Cause.QUOTA.key())
+                .then(9, "b", EventType.WARNED_OF, Cause.QUOTA.key())
+                .then(10, "b", EventType.QUOTA_REACHED)
+                .then(11, "b", EventType.WARNED_OF, Cause.ALARM.key()))
+            .culprit()
+            .orElseThrow();
+
+    assertThat(culprit.member()).isEqualTo("cluster");
+    assertThat(culprit.cause()).isEqualTo(Cause.QUOTA);
+  }
+
   /** A watch that records reports each 10 s while something is wrong. */
   @Test
   void shouldBelieveAWatchThatWarnedForAnHour() {
