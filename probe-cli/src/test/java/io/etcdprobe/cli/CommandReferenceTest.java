@@ -1,0 +1,146 @@
+package io.etcdprobe.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import io.etcdprobe.cli.common.CommandHelp;
+import io.etcdprobe.cli.usage.Help;
+import io.etcdprobe.testing.Generated;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Writes the reference of the commands and of their exit statuses from the picocli model. */
+class CommandReferenceTest {
+
+  private static final Path COMMANDS = Path.of("../docs/reference/commands.md");
+  private static final Path STATUSES = Path.of("../docs/reference/exit-statuses.md");
+  private static final int WIDTH = 120;
+
+  private static final CommandSpec PROGRAM = EtcdProbe.parser().getCommandSpec();
+
+  /** Matches the options, variables and URLs in a help text, which become code. */
+  private static final Pattern CODE =
+      Pattern.compile("(?<![\\w-])--[a-z][\\w-]*|\\b[A-Z]+_[\\w=]+|https?://\\S*\\w");
+
+  @Test
+  void documentsEveryCommand() throws IOException {
+    Generated.assertPart(
+        COMMANDS,
+        "commands, made by CommandReferenceTest",
+        "| Command | Purpose |\n|---|---|\n"
+            + commands().map(command -> row(link(command, ""), purpose(command))).collect(joining())
+            + commands().map(CommandReferenceTest::section).collect(joining()));
+  }
+
+  @Test
+  void documentsEveryExitStatus() throws IOException {
+    Generated.assertPart(
+        STATUSES,
+        "statuses, made by CommandReferenceTest",
+        commands()
+            .filter(command -> !command.usageMessage().exitCodeList().isEmpty())
+            .map(CommandReferenceTest::statuses)
+            .collect(joining("\n")));
+  }
+
+  private static String name(CommandSpec command) {
+    return command.qualifiedName().substring(PROGRAM.name().length() + 1);
+  }
+
+  private static Stream<CommandSpec> commands() {
+    return below(PROGRAM);
+  }
+
+  private static Stream<CommandSpec> below(CommandSpec parent) {
+    return parent.subcommands().values().stream()
+        .map(each -> each.getCommandSpec())
+        .flatMap(command -> Stream.concat(Stream.of(command), below(command)));
+  }
+
+  private static String link(CommandSpec command, String page) {
+    return "[`%s`](%s#%s)".formatted(name(command), page, name(command).replace(' ', '-'));
+  }
+
+  private static String purpose(CommandSpec command) {
+    return markdown(command.usageMessage().description()[0]);
+  }
+
+  private static String section(CommandSpec command) {
+    StringBuilder text = new StringBuilder("\n## " + name(command) + "\n\n");
+    text.append(paragraphs(String.join("\n", command.usageMessage().description())));
+    text.append("\nUsage: `").append(Help.synopsis(command)).append("`\n\n```sh\n");
+    Help.examples(command).forEach(line -> text.append(line.replace(" # ", "  # ")).append('\n'));
+    text.append("```\n");
+    if (command.subcommands().isEmpty()) {
+      text.append("\n| Option | Meaning |\n|---|---|\n");
+      arguments(command).forEach(argument -> text.append(option(argument)));
+    }
+    for (String note : command.usageMessage().footer()) {
+      text.append('\n').append(paragraphs(note));
+    }
+    if (!command.usageMessage().exitCodeList().isEmpty()) {
+      text.append("\nExit statuses: ").append(link(command, "exit-statuses.md")).append(".\n");
+    }
+    return text.toString();
+  }
+
+  /** Returns the operands, the common options, and then the others except those for help. */
+  private static Stream<ArgSpec> arguments(CommandSpec command) {
+    CommandHelp help = command.userObject().getClass().getAnnotation(CommandHelp.class);
+    Stream<OptionSpec> options =
+        Stream.concat(
+                Stream.of(Objects.requireNonNull(help).options()).map(command::findOption),
+                command.options().stream())
+            .distinct()
+            .filter(option -> !option.longestName().startsWith("--help"));
+    return Stream.concat(command.positionalParameters().stream(), options);
+  }
+
+  private static String option(ArgSpec argument) {
+    String label =
+        argument instanceof OptionSpec option
+            ? String.join(", ", option.names())
+                + (option.arity().min() == 0 ? "" : " " + option.paramLabel())
+            : argument.paramLabel();
+    List<String> lines = List.of(argument.description());
+    String details = String.join(" ", lines.subList(1, lines.size()));
+    return row(
+        "`" + label + "`", markdown(lines.getFirst() + (details.isEmpty() ? "" : ". " + details)));
+  }
+
+  private static String statuses(CommandSpec command) {
+    Map<String, String> statuses = command.usageMessage().exitCodeList();
+    return "### %s\n\n| Status | Meaning |\n|---|---|\n".formatted(name(command))
+        + statuses.entrySet().stream()
+            .map(status -> row(status.getKey(), markdown(status.getValue())))
+            .collect(joining());
+  }
+
+  private static String row(String... cells) {
+    return Stream.of(cells)
+        .map(cell -> cell.replace("|", "\\|"))
+        .collect(joining(" | ", "| ", " |\n"));
+  }
+
+  /** Wraps a text whose paragraphs are separated by empty lines. */
+  private static String paragraphs(String text) {
+    return Stream.of(text.split("\n\n", -1))
+        .map(paragraph -> markdown(paragraph.replace('\n', ' ')))
+        .map(paragraph -> paragraph.replaceAll("(.{1," + WIDTH + "})(?: |$)", "$1\n"))
+        .collect(joining("\n"));
+  }
+
+  private static String markdown(String help) {
+    return CODE.matcher(help.replace("%%", "%"))
+        .replaceAll(code -> Matcher.quoteReplacement("`" + code.group() + "`"));
+  }
+}
