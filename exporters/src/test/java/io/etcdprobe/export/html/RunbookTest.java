@@ -15,7 +15,7 @@ class RunbookTest {
   @ParameterizedTest
   @EnumSource(Cause.class)
   void hasAnEntryWithACommandForEachCause(Cause cause) {
-    assertThat(entry(cause.key())).contains(Cause.watched().contains(cause) ? "<pre>" : "<code>");
+    assertThat(entry(cause.key())).contains("<pre>");
   }
 
   @Test
