@@ -39,7 +39,7 @@ class GuideCommandsIT {
       """
       #!/bin/sh
       errors=$(mktemp)
-      %s io.etcdprobe.cli.Main "$@" 2>"$errors"
+      JAVA io.etcdprobe.cli.Main "$@" 2>"$errors"
       status=$?
       cat "$errors" >&2
       if grep -v '^etcd-probe: warning' "$errors" | grep -Eq '^(etcd-probe: |Exception|Error)'; then
@@ -71,7 +71,7 @@ class GuideCommandsIT {
     Path data = Files.createDirectory(scratch.resolve("etcd"));
     String java = StartArchive.java().stream().map(word -> "'" + word + "'").collect(joining(" "));
     Files.setPosixFilePermissions(
-        Files.writeString(bin.resolve("etcd-probe"), WRAPPER.formatted(java)),
+        Files.writeString(bin.resolve("etcd-probe"), WRAPPER.replace("JAVA", java)),
         PosixFilePermissions.fromString("rwx------"));
 
     try (EtcdCluster cluster = new EtcdCluster(build, work, 3)) {

@@ -17,7 +17,9 @@ public final class Generated {
   /** Asserts that a file has this text. */
   public static void assertFile(Path file, String text) throws IOException {
     boolean same = Files.exists(file) && Files.readString(file).equals(text);
-    Files.writeString(file, text);
+    if (!same) {
+      Files.writeString(file, text);
+    }
     assertThat(same).as("%s: look at what has been written there, and commit it", file).isTrue();
   }
 
