@@ -191,7 +191,7 @@ public enum Cause implements Keyed {
   REVISION_WENT_BACK(
       "revision went back",
       "Restart the clients that watch keys, or restore the snapshot again with --bump-revision"
-          + " 1000000000 --mark-compacted."),
+          + " 1000000000 --mark-compacted. That discards all writes since the first restore."),
 
   /** An alarm is raised. */
   ALARM(

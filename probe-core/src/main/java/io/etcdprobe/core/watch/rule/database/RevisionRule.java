@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 public final class RevisionRule implements Rule {
 
   private static final String BUMP =
-      " Or restore the snapshot again with --bump-revision 1000000000 --mark-compacted.";
+      " Or restore the snapshot again with --bump-revision 1000000000 --mark-compacted, which"
+          + " discards later writes.";
 
   @Override
   public List<Suspicion> suspect(Facts facts) {
