@@ -2,12 +2,12 @@
 # Prometheus 2.42.0 and 3.5, with the alerts on slow disks that etcd publishes (etcdHighFsyncDurations,
 # etcdHighCommitDurations) and the buckets of etcd's histograms
 #
-# Guess: an alert on "p99 of fdatasync > 1 s" fires when one fdatasync in a hundred takes 1 s or more. A quantile of a
-# histogram is not exact, but near the limit it is right to some percent: there is a bucket that ends at 1.024 s.
-# What happens: it fires when they take 0.52 s, every time. The quantile is interpolated within its bucket, and a p99
-# lies at the upper end of it, wherever the values are. The limits of all three alerts are just below the end of a
-# bucket that begins at half of it. So each stands for half of the time that it names.
-# Output seen, the same by Prometheus 2.42.0 and 3.5.3:
+# Guess: An alert on "p99 of fdatasync > 1s" fires when 1% of fdatasyncs take 1s or more. A histogram quantile is not
+# exact, but it should be within a few percent here, because a bucket ends at 1.024s.
+# What happens: It fires when every fdatasync takes 0.52s. The quantile is interpolated within its bucket, so the p99
+# lands at the bucket's upper end regardless of the real values. All three thresholds are just below the end of a bucket
+# that starts at half that value. So each alert can fire at half its stated threshold.
+# Output seen with both Prometheus 2.42.0 and 3.5.3:
 #   each fdatasync takes 0.52 s: p99 1.019 s, the alert on 1 s fires
 #   each fdatasync takes 0.26 s: p99 0.509 s, the alert on 0.5 s fires
 #   each commit takes 0.13 s: p99 0.255 s, the alert on 0.25 s fires

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5.30
 #
-# Guess: peer connections have a read timeout of 5 s (--raft-read-timeout in 3.5), so a leader shows a follower that is
-# cut off within some seconds: etcd_network_active_peers falls to 0, and a disconnect is counted. A newer version is not
-# worse at that.
-# What happens: 3.4 shows it after 5 s. 3.5 goes on saying 1, and counts nothing: in it the timeouts are not in force.
-# (The plain transport sets DialContext, the one with timeouts sets Dial on top of it, and net/http prefers the former.)
-# Only the follower itself knows, and says so: it has no leader.
+# Guess: Peer connections have a 5s read timeout (--raft-read-timeout in 3.5), so a leader detects a partitioned
+# follower within seconds. etcd_network_active_peers drops to 0, and a disconnect is counted. Newer versions do at least
+# as well.
+# What happens: 3.4 detects it after 5s. 3.5 still reports 1 and counts nothing, because its timeouts have no effect.
+# The plain transport sets DialContext, the timeout transport also sets Dial, and net/http prefers DialContext. Only the
+# follower shows the problem, by reporting that it has no leader.
 # Output seen, 15 s after the cut:
 #   etcd 3.4.23: the leader has 0 connections to the follower and counted 1 disconnects; the follower's has_leader is 0
 #   etcd 3.5.30: the leader has 1 connections to the follower and counted 0 disconnects; the follower's has_leader is 0

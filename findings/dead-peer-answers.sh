@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: etcd_network_peer_round_trip_time_seconds has the round trips to a peer. When the peer is dead there are
-# none, so its count stands still, and a quantile or mean of it has no value.
-# What happens: the count of a dead peer grows faster than that of a living one, and each new value is that of before
-# its death. etcd writes down a smoothed round trip every 30 s; where the peer does not answer, the last one again,
-# every 5 s. So the path to a dead peer looks as quick as before, and a mean over all paths leans to the dead ones.
-# Output seen, in the 65 s after the end of a follower:
+# Guess: etcd_network_peer_round_trip_time_seconds records round trips to a peer. A dead peer has none, so its count
+# stops growing, and its quantiles and mean have no value.
+# What happens: The count grows faster for a dead peer than for a live one. etcd records a smoothed round-trip time
+# every 30s, but repeats the last value every 5s if the peer doesn't respond. So the link to a dead peer looks as fast
+# as before, and dead peers dominate a mean over all links.
+# Output seen, in the 65s after a follower exited:
 #   etcd 3.4.23: 16 more round trips to the dead peer, of 0.6 ms on average, 4 to the living one
 #   etcd 3.5.30: 16 more round trips to the dead peer, of 0.6 ms on average, 4 to the living one
 . "$(dirname "$0")/lib.bash"

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23
 #
-# Guess: a leader whose disk hangs is deposed, and its /metrics say so: is_leader 0. Or they do not answer.
-# What happens: they answer at once, and say is_leader 1 and has_leader 1 for as long as the disk hangs. Meanwhile the
-# new leader says is_leader 1 too. These gauges are set by the loop that waits for the disk. The raft state in
-# /debug/vars of the same member knows better: it is a follower in a later term.
+# Guess: When a leader with a hanging disk is deposed, its /metrics either reports is_leader 0 or doesn't respond.
+# What happens: It responds immediately, with is_leader 1 and has_leader 1, for as long as the disk hangs. The new
+# leader reports is_leader 1 too. These gauges are set by the loop that is waiting for the disk. The Raft state in the
+# same member's /debug/vars is correct, and shows a follower in a later term.
 # Output seen:
 #   old leader: etcd_server_has_leader 1, etcd_server_is_leader 1
 #   old leader, /debug/vars: "raftState":"StateFollower"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # fio 3.33
 #
-# Guess: with fdatasync=1, fio syncs after each write: 100 writes, 100 syncs. With fdatasync=100 it syncs once, after
-# the hundredth. The report counts them in total_ios of "sync", as it counts the writes in total_ios of "write".
-# What happens: a sync is due before the next write, so there is none after the last one: 99, and none at all with
-# fdatasync=100. The end of such a job is not durable. And total_ios of "sync" is 0 in both reports; how many syncs
-# there were is the N of their latencies.
+# Guess: With fdatasync=1, fio syncs after each write, so 100 writes cause 100 syncs. With fdatasync=100, it syncs once,
+# after the last write. The report counts syncs in total_ios of "sync", like writes in total_ios of "write".
+# What happens: fio syncs before the next write, so it never syncs after the last one. That gives 99 syncs, or none with
+# fdatasync=100, and the end of the job is not durable. total_ios of "sync" is 0 in both reports. The real count is the
+# N of the sync latencies.
 # Output seen:
 #   100 writes, fdatasync=1:   99 calls of fdatasync; "sync" has total_ios 0 and N 99
 #   100 writes, fdatasync=100: 0 calls of fdatasync; "sync" has total_ios 0 and N 0

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # fio 3.33
 #
-# Guess: with fdatasync=1, --max_latency=2s ends the test with an error when the disk hangs for three seconds, and the
-# latency log (--write_lat_log) shows when it hung.
-# What happens: neither looks at the syncs. A write ends in the page cache, so the limit is kept, the exit status is
-# 0, and the log has the writes alone. The hang is in the report's "sync" part only, without its time.
+# Guess: With fdatasync=1, --max_latency=2s fails the test when the disk hangs for 3s, and the latency log
+# (--write_lat_log) shows when it hung.
+# What happens: Both ignore syncs. A write only goes to the page cache, so the limit is met, the exit status is 0, and
+# the log has only the writes. The hang appears only in the report's "sync" section, without a timestamp.
 # Output seen, with one fdatasync of 100 that takes 3 s longer:
 #   exit status 0, error 0; longest sync 3003 ms
 #   latency log: 100 lines, the longest 1 ms

@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # fio 3.33 on ext4 (Linux 6.18)
 #
-# Guess: fio allocates its file before it writes, and neither the size nor the place of the file changes after that. So
-# the usual test for etcd (write 2300 bytes, fdatasync, and so on) measures the same when it is run again in the same
-# folder.
-# What happens: allocated blocks are marked as not yet written. The first write to each block changes that mark, and
-# fdatasync has to put the change in the journal. The second run finds the file of the first, overwrites it, and needs
-# no journal. It writes far less and is quicker. etcd always writes as the first run does.
+# Guess: fio preallocates its file, whose size and location then stay the same. So the usual test for etcd (write 2300
+# bytes, fdatasync, repeat) gives the same result when it is rerun in the same directory.
+# What happens: Preallocated blocks are marked as unwritten. The first write to a block clears that mark, and fdatasync
+# must journal the change. The second run overwrites the existing file and needs no journal, so it writes much less and
+# is faster. etcd always writes like the first run.
 # Output seen:
 #   first run:  500 writes of 2300 bytes put 3196928 bytes on the device
 #   second run: 500 writes of 2300 bytes put 1656832 bytes on the device

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # ext4 and XFS of Linux 6.18
 #
-# Guess: a fallocate that fails for lack of space leaves the volume as it was. So a member that cannot prepare its next WAL
-# segment of 64 MB goes on in the current one until that is full.
-# What happens: on ext4 the file keeps what it got, which is all that was left. The volume is full in one step, long before the
-# segment is needed. XFS gives the space back.
+# Guess: A fallocate that fails for lack of space leaves the volume unchanged. So a member that can't preallocate its
+# next 64 MB WAL segment continues until the current one is full.
+# What happens: On ext4, the file keeps all the remaining space. The volume is suddenly full, long before the segment is
+# needed. XFS releases the space.
 # Output seen:
 #   ext4: 40 MB free before, 0 MB after a fallocate of 64 MB that failed
 #   xfs: 40 MB free before, 40 MB after a fallocate of 64 MB that failed

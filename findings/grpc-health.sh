@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: etcd serves the health protocol of gRPC, so a member that lost its quorum, and can neither read nor write, says
-# NOT_SERVING there.
-# What happens: it says SERVING (1). Its own /health says false at the same time.
-# Output seen (3.5.30 says the same). The answer is a message of 2 bytes; its field 1, the status, is 1.
+# Guess: etcd supports the gRPC health protocol, so a member that has lost its quorum and can't read or write reports
+# NOT_SERVING.
+# What happens: It reports SERVING (1), while its own /health reports false.
+# Output seen (3.5.30 says the same). The response is a 2-byte message whose field 1, the status, is 1.
 #   etcd 3.4.23, two of three members killed
 #     /health: {"health":"false"}
 #     grpc.health.v1.Health/Check: 00 00 00 00 02 08 01

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # HdrHistogram 2.2.2
 #
-# Guess: the largest value is kept as it was recorded (the class has a field for it), and getMaxValue() gives it. A
-# value above highestTrackableValue cannot be recorded: recordValue throws.
-# What happens: getMaxValue() is the upper end of the bucket. That is above anything that was recorded, and here even
-# above highestTrackableValue. So "was no pause over 1 s?" is answered with no for a pause of exactly 1 s. And the limit
-# is rounded up to a power of two: a value 7 % above it is taken, only one above 2^30 throws.
+# Guess: getMaxValue() returns the largest recorded value, because the class has a field for it. recordValue throws for
+# a value above highestTrackableValue.
+# What happens: getMaxValue() returns the upper end of the bucket. That is larger than any recorded value, and here even
+# larger than highestTrackableValue. So a pause of exactly 1s appears to exceed 1s. The limit is also rounded up to a
+# power of two. A value 7% above it is accepted, and only one above 2^30 throws.
 # Output seen:
 #   limit 1000000000, recorded 1000000000, getMaxValue() 1000341503
 #   recorded 1070000000

@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # Prometheus 3.5.3
 #
-# Guess: convert_classic_histograms_to_nhcb makes native histograms of classic ones. Where the server does not store native
-# histograms yet (no --enable-feature=native-histograms), it refuses the option, says so in its log, or keeps the classic
-# series.
-# What happens: it stores no histogram at all. The configuration is valid, the target is up, counters and gauges are there,
-# and the log says nothing. So each rule that selects a _bucket, _count or _sum finds nothing, and one with "unless" fires.
+# Guess: convert_classic_histograms_to_nhcb converts classic histograms to native ones. Without
+# --enable-feature=native-histograms, the server rejects the option, logs a warning, or keeps the classic series.
+# What happens: It stores no histogram at all. The configuration is valid, the target is up, counters and gauges are
+# stored, and nothing is logged. Rules that select _bucket, _count or _sum find nothing, and rules with "unless" fire.
 # Output seen:
 #   without the option: 3 series of the histogram, 1 gauge
 #   with the option: 0 series of the histogram, 1 gauge

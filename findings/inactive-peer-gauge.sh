@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: etcd_network_active_peers has a series for each other member: 1 if it is reached, 0 if it is not. So
-# "etcd_network_active_peers == 0" finds the members that are out.
-# What happens: a member that was removed keeps its series at 0. A member that is out has no series at all on a peer
-# that was restarted since. So that query finds one that is no member, and misses one that is out.
+# Guess: etcd_network_active_peers has a series for each other member, which is 1 if the member is reachable and 0 if
+# not. So "etcd_network_active_peers == 0" finds the members that are down.
+# What happens: A removed member keeps its series, at 0. A member that is down has no series on a peer that has
+# restarted since. So the query finds former members and misses some that are down.
 # Output seen, with both versions:
 #   a member that is out: 0
 #   the same after a restart of the observer: no series

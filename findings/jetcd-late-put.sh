@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # jetcd 0.8.7 and etcd 3.4.23
 #
-# Guess: nobody listens on the port, the connection is refused at once. So a put fails with UNAVAILABLE within a second
-# or two, all the more with a connect timeout and a retry limit of a second. A put that was given up and cancelled is
-# over.
-# What happens: the future neither succeeds nor fails. The request waits until there is a connection. To give up waiting
-# and to cancel the future does not reach the request: when etcd starts later, the put is carried out.
+# Guess: If nothing listens on the port, the connection is refused immediately. So a put fails with UNAVAILABLE within a
+# second or two, especially with a 1s connect timeout and retry limit. A canceled put is never executed.
+# What happens: The future neither succeeds nor fails, because the request waits for a connection. Timing out and
+# canceling the future doesn't cancel the request. When etcd starts later, the put is executed.
 # Output seen:
 #   client: nothing after 8 s; cancelled: true
 #   etcd started; its key holds: written-late

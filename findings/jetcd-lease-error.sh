@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # jetcd 0.8.7 and etcd 3.4.23
 #
-# Guess: the observer of a lease that is kept alive is a StreamObserver of gRPC, for which onError is the last call. So
-# onError means that the lease is lost, or at least that nobody keeps it alive any more. onCompleted is a normal end.
-# What happens: it is the other way round. A connection that breaks is an onError, but jetcd goes on, keeps the same
-# lease alive, and calls onNext again. When the lease is really lost, because etcd was silent for longer than it lasts,
-# onCompleted is called, without an error.
+# Guess: A lease's keep-alive observer is a gRPC StreamObserver, for which onError is the last call. So onError means
+# that the lease is lost, or at least no longer renewed. onCompleted means a normal end.
+# What happens: It is the opposite. A broken connection calls onError, but jetcd keeps renewing the lease and calls
+# onNext again. When the lease is really lost, because etcd didn't respond for longer than the TTL, jetcd calls
+# onCompleted without an error.
 # Output seen:
 #   etcd killed and started again: onError, onNext
 #   etcd silent: onCompleted

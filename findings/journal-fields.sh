@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # systemd 252 (journalctl)
 #
-# Guess: journalctl -o json prints the fields of an entry in one order, the one in which they were written. So a program can
-# look for MESSAGE near the beginning of a line, and a log that was exported twice is the same file.
-# What happens: each call orders them anew, and each entry has an order of its own.
-# Output seen (the place of MESSAGE among the fields of ten equal entries, two calls):
+# Guess: journalctl -o json prints an entry's fields in the order in which they were written. So a program can look for
+# MESSAGE near the start of a line, and exporting a log twice gives identical files.
+# What happens: The order differs for each entry and each call.
+# Output seen (the position of MESSAGE in ten identical entries, two calls):
 #   first call:  15 6 15 7 10 3 7 12 13 7
 #   second call: 8 15 2 5 12 14 6 10 14 6
 . "$(dirname "$0")/lib.bash"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # simpleclient 0.16.0 (io.prometheus), Prometheus 2.42.0 and Prometheus 3.5
 #
-# Guess: a bucket's bound is a number. A query that selects the bucket of 0.1 ms by its label finds it in each
+# Guess: A bucket's upper bound is a number. A query that selects the 0.1ms bucket by its label works in every
 # Prometheus that scrapes the same page.
-# What happens: simpleclient writes the bound as Java writes the number, le="1.0E-4". Prometheus 2 stores that text.
-# Prometheus 3 stores its own spelling of the number, le="0.0001". So a rule that selects le="1.0E-4" finds nothing
-# after the upgrade, and one that selects le="0.0001" finds nothing before it. Neither is an error.
+# What happens: simpleclient formats the number as Java does, le="1.0E-4". Prometheus 2 stores that text, but Prometheus
+# 3 normalizes it to le="0.0001". So a rule that selects le="1.0E-4" finds nothing after the upgrade, and one that
+# selects le="0.0001" finds nothing before it. Neither causes an error.
 # Output seen:
 #   simpleclient wrote: wait_seconds_bucket{le="1.0E-4",} 1.0
 #   Prometheus 2.42.0: le="1.0E-4" selects 1 series, le="0.0001" selects 0

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: a learner that keeps up with its leader is healthy, whoever asks; and each member can tell who the members are.
-# What happens: the learner's own /health says true. For that the member itself reads through the quorum, which it
-# refuses to its clients. `etcdctl endpoint health` asks for such a read, so it calls the same member unhealthy. The
-# learner refuses the member list too. It answers `endpoint status`.
+# Guess: A learner that keeps up with its leader passes every health check, and any member can list the members.
+# What happens: The learner's /health reports true. It uses an internal linearizable read, which the learner refuses to
+# do for clients. `etcdctl endpoint health` requests such a read, so it reports the same member as unhealthy. The
+# learner also rejects the member list request, but responds to `endpoint status`.
 # Output seen (3.5.30 says the same):
 #   etcd 3.4.23
 #     /health:                 {"health":"true"}

@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: a lease of 60 s that nobody renews ends 60 s after it was granted, give or take a second, whoever leads.
-# What happens: a new leader starts the time of every lease from the beginning, though nothing failed and the leadership
-# was moved on request. What was left is not part of the replicated state. Where the leader changes now and then, the
-# lease of a client that died lives on.
+# Guess: A 60s lease that is not renewed expires about 60s after it was granted, regardless of which member leads.
+# What happens: A new leader resets the TTL of every lease, even after a planned transfer, because the remaining time is
+# not replicated. If the leader changes often enough, a dead client's lease never expires.
 # Output seen:
 #   etcd 3.4.23: of 60 s there were left 52 before the move and 60 after it
 #   etcd 3.5.30: of 60 s there were left 52 before the move and 60 after it

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # etcd 3.5.30
 #
-# Guess: /livez says whether the process lives. So it answers while the disk hangs, and a liveness probe restarts no member
-# because of its disk. /readyz is for the rest.
-# What happens: /livez reads a key, and a read waits for the database's commit that is under way. While the disk hangs,
-# neither answers; /metrics does at once. A liveness probe then restarts the member, which cannot help.
+# Guess: /livez reports only whether the process is alive, and /readyz covers the rest. So /livez responds while the
+# disk hangs, and a liveness probe doesn't restart a member because of its disk.
+# What happens: /livez reads a key, and a read waits for the database commit in progress. While the disk hangs, neither
+# endpoint responds, although /metrics responds immediately. A liveness probe then restarts the member, which doesn't
+# help.
 # Output seen:
 #   before: /livez 200, /metrics 200
 #   while the disk hangs: /livez 000, /metrics 200

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcdctl 3.4.23 and 3.5
 #
-# Guess: `etcdctl lock NAME COMMAND` runs the command while it holds the lock. When the lock is lost, it ends the
-# command, or it says so at the end and its exit status is not 0. So "one member at a time" is safe with it.
-# What happens: a lock is a lease. When etcdctl stood still for longer than that, another gets the lock, and both
-# commands run at the same time. The first one goes on to its end, nothing is printed, and the exit status is 0.
+# Guess: `etcdctl lock NAME COMMAND` runs the command while it holds the lock. If it loses the lock, it kills the
+# command, or reports the loss and exits with a nonzero status. So it can safely enforce "one member at a time".
+# What happens: The lock is a lease. If etcdctl is paused for longer than the TTL, another client gets the lock, and
+# both commands run at once. The first command runs to completion, and etcdctl prints nothing and exits with status 0.
 # Output seen:
 #   etcdctl 3.4.23: 2 commands run under one lock; the first ends with status 0 and prints nothing
 #   etcdctl 3.5.30: 2 commands run under one lock; the first ends with status 0 and prints nothing

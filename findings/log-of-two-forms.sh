@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23
 #
-# Guess: all lines in the log of etcd 3.4 (as it logs unless told otherwise) begin alike:
-# "2026-12-18 20:04:02.123456 I | etcdserver: ...". So one pattern for that finds its elections.
-# What happens: the lines that tell of elections have another form: "raft", then the date with slashes, no fraction of the
-# second, and the level as a word. Which member leads is told in both forms, who was elected in which term only in this
-# one.
+# Guess: By default, all log lines of etcd 3.4 start the same way: "2026-12-18 20:04:02.123456 I | etcdserver: ...". So
+# a pattern for that format finds the elections.
+# What happens: Election lines have another format: "raft", a date with slashes, no fractional seconds, and the level as
+# a word. Both formats name the current leader, but only this one shows who was elected in which term.
 # Output seen:
 #   27 lines of the first form, 11 of the second; "became leader" is in 0 of the first and in 1 of the second
 #   raft2026/12/19 00:41:48 INFO: a3c8b9cda5dff561 became leader at term 2

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: the member list is read where it is asked for. When two of three members are lost, the third still tells who
-# the members were, which is what one needs to repair the cluster.
-# What happens: 3.4 answers. 3.5 asks the quorum first, so the list cannot be had just when the quorum is lost. The
-# client's command is the same.
+# Guess: A member serves the member list from its local data. If two of three members are lost, the third can still list
+# the members, which you need to repair the cluster.
+# What happens: This works in 3.4. In 3.5, the same command needs a quorum, so the list is unavailable exactly when the
+# quorum is lost.
 # Output seen, two of three members killed:
 #   etcd 3.4.23: member list has 3 lines, exit status 0
 #   etcd 3.5.30: member list has 0 lines, exit status 1

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: to add a member that has not started yet does no harm to a cluster of one. At the worst, with a mistyped
-# address, it is removed again. The option --strict-reconfig-check is on, and rejects what would cost the quorum.
-# What happens: the cluster has two members from then on and needs both. It takes no write any more, and the removal is
-# a write too. The check lets it pass, because a cluster of one could never grow otherwise.
+# Guess: Adding a member that hasn't started yet doesn't harm a one-member cluster. If the address is mistyped, you can
+# remove the member again. --strict-reconfig-check is on, and rejects changes that would lose the quorum.
+# What happens: The cluster now has two members and needs both. It accepts no more writes, and the removal is a write
+# too. The check allows the change, because a one-member cluster could never grow otherwise.
 # Output seen (3.5.30 says the same):
 #   etcd 3.4.23
 #     member add: Member d1f9568c6e91d0a2 added to cluster b2a608aab8da679d

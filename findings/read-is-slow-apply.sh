@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: etcd_server_slow_apply_total counts changes that took long to be applied (its help: "likely overloaded from
-# slow disk"), and etcd_server_read_indexes_failed_total counts reads that failed because there was no quorum to
-# confirm them.
-# What happens: a read that waits for the quorum until it fails is a slow apply, though nothing was applied and the
-# disk had nothing to do. It is no failed read index: of those there are none, however many reads fail.
+# Guess: etcd_server_slow_apply_total counts changes that were slow to apply (its help says "likely overloaded from slow
+# disk"). etcd_server_read_indexes_failed_total counts reads that failed because no quorum confirmed them.
+# What happens: A read that times out waiting for a quorum counts as a slow apply, although nothing was applied and the
+# disk was idle. It doesn't count as a failed read index. That counter stays at 0, however many reads fail.
 # Output seen, for 5 reads that failed at the last member of three:
 #   etcd 3.4.23: slow_apply 5, read_indexes_failed 0; proposals applied meanwhile 0
 #   etcd 3.5.30: slow_apply 5, read_indexes_failed 0; proposals applied meanwhile 0

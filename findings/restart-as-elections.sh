@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Prometheus 2.42.0 and 3.5, with the alert on leader changes that etcd publishes (etcdHighNumberOfLeaderChanges)
 #
-# Guess: the alert needs four leader changes in 15 minutes. Its members count almost the same, so it takes the highest
-# counter of the cluster and looks at the increase of that. A restart begins a counter anew, and increase() knows
-# that. One follower that is restarted while the leader stays is no alert.
-# What happens: it is one. The counter of a member is as high as the member is old. When the oldest is restarted, the
-# highest counter falls from 12 to that of the next member, 9. To increase() that is a counter that began at 0 and has
-# reached 9 since: nine leader changes. The increase of each counter, and then the highest of these, is 1.
+# Guess: The alert needs four leader changes in 15 minutes. All members count about the same changes, so it uses the
+# increase of the cluster's highest counter. A restart resets a counter, and increase() handles that. So restarting one
+# follower without a leader change doesn't fire the alert.
+# What happens: The alert fires. The longer a member has run, the higher its counter is. When the oldest member
+# restarts, the highest counter drops from 12 to the next member's 9. increase() treats that as a reset followed by nine
+# leader changes. Taking each counter's increase first, and then the maximum, gives 1.
 # Output seen:
 #   Prometheus 2.42.0: 9 leader changes by the alert's expression, 1 by the highest increase; the alert fires
 #   Prometheus 3.5.3: 10 leader changes by the alert's expression, 1 by the highest increase; the alert fires

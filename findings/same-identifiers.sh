@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: the identifiers of a cluster and of its members are made at its start, as UUIDs are. So they tell the clusters of
-# a company apart, for example in one Prometheus.
-# What happens: they are a hash of the peer URLs and the cluster token. Two clusters that never heard of each other have
-# the same identifiers if both were started with etcd's defaults. Only another token gives others.
+# Guess: Cluster and member IDs are generated randomly at first start, like UUIDs. So they can tell a company's clusters
+# apart, for example in a shared Prometheus.
+# What happens: They are a hash of the peer URLs and the cluster token. Two unrelated clusters that were started with
+# etcd's defaults have the same IDs. With the same URLs, only a different token changes them.
 # Output seen (3.5.30 says the same):
 #   etcd 3.4.23
 #     one:           cluster cdf818194e3a8c32, member 8e9e05c52164694d

@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
 # Linux 6.18, etcd 3.4.23
 #
-# Guess: /proc/PID/schedstat has the processor time of a process and how long it waited for a processor, of all its
-# threads together: the files beside it (stat, io) have the sums.
-# What happens: it has those of the main thread. Of etcd, as of each Go program, that is one thread of many. So an
-# etcd that waits for processors all the time seems to wait a fraction of it. The sum is that of
-# /proc/PID/task/*/schedstat.
+# Guess: /proc/PID/schedstat shows a process's CPU time and its wait for a CPU, summed over all threads, like the files
+# next to it (stat, io).
+# What happens: It shows only the main thread, which is one of many in a Go program such as etcd. So a CPU-starved etcd
+# appears to wait for only a fraction of the real time. For the total, add up /proc/PID/task/*/schedstat.
 # Output seen, after 200 puts:
 #   /proc/PID/schedstat:   ran 44 ms, waited 483 ms
 #   the main thread alone: ran 44 ms, waited 483 ms

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5.30
 #
-# Guess: when etcd logs a slow fdatasync, the disk was slow.
-# What happens: the same line comes from a process that stood still, if an fdatasync was under way just then. Here the
-# process is stopped for 1.5 s while it writes. A neighbour on the same file system syncs on all the time, quickly.
+# Guess: When etcd logs a slow fdatasync, the disk was slow.
+# What happens: A paused process logs the same line if an fdatasync was in progress. Here, the process is stopped for
+# 1.5s while it writes. Meanwhile, another process keeps syncing to the same file system without delay.
 # Output seen:
 #   etcd-3.4.23, stopped 3 times: ... W | wal: sync duration of 1.599907451s, expected less than 1s
 #   the neighbour's longest sync meanwhile: 49 ms

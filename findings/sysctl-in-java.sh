@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
 # Java (seen with OpenJDK 17.0 and 25.0) and the kernel's settings under /proc/sys (seen with Linux 6.18)
 #
-# Guess: Files.readString reads a kernel setting as cat does, such as nf_conntrack_max, vm.dirty_ratio or the range of
-# clients' ports, below which a test can start an etcd. It either has the whole value, or an exception.
-# What happens: it has the first character: 3 for "32768 60999", and 2 for a dirty_ratio of 20. The result is a number,
-# so nothing fails. Files.readAllBytes does the same. A file of /proc has the size 0, so both begin with a read of one
-# byte; and a setting that is a number can be read in one call only, the next one finds the end. Files.readAllLines
-# begins with a large read and has it all. So have all three for settings that are text, such as the host's name.
+# Guess: Files.readString reads a kernel setting the way cat does, such as nf_conntrack_max, vm.dirty_ratio or the
+# ephemeral port range. It returns the whole value or throws.
+# What happens: It returns only the first character: 3 for "32768 60999", and 2 for a dirty_ratio of 20. That is still a
+# number, so nothing fails. Files.readAllBytes does the same. Files in /proc report a size of 0, so both methods start
+# by reading one byte. A numeric setting can be read only in a single call, and the next call returns end of file.
+# Files.readAllLines starts with a large read and gets the whole value. All three work for text settings, such as the
+# host name.
 # Output seen:
 #   cat:          32768 60999
 #   readAllLines: 32768 60999

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Linux TCP (seen with 6.18) and etcd 3.4.23
 #
-# Guess: where nobody listens, a connect to 127.0.0.1 is refused, however often it is tried. So "wait until the port
-# can be connected to" waits until etcd is there.
-# What happens: the port may lie in the range from which the kernel takes the ports of clients. Then some connect is
-# given that very port as its own, its handshake meets itself, and it is connected to itself. It reads back what it
-# writes. While it lasts, etcd cannot start: the port is in use. The kernel goes through every other port of the range,
-# so a probe that tries once a second gets there in some four hours.
+# Guess: A connection to a closed port on 127.0.0.1 is always refused. So waiting until the port accepts a connection
+# waits until etcd has started.
+# What happens: If the port is in the ephemeral range, the kernel eventually picks it as the source port. The socket
+# then connects to itself and reads back what it writes. While it is open, etcd can't start, because the port is in use.
+# The kernel steps through every second port of the range, so a probe that tries once per second hits this in about four
+# hours.
 # Output seen:
 #   connected after 14559 refused connects to port 34768
 #   0100007F:87D0 is connected to 0100007F:87D0

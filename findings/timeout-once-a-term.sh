@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: with E = 1 s each follower waits a random 1 to 2 s for its leader, anew each time. So a leader that stands still
-# for 1.3 s loses its leadership in about half of all cases, and of eight such pauses it survives none to seven.
-# What happens: a follower draws its time once a term (raft.go, reset). A leader that has survived a pause of 1.4 s
-# survives every pause of 1.3 s after it. One that lost its leadership may lose it at once again: that is a new draw.
-# (A pause of 2.3 s costs it always.) So the probability of one pause, times the number of pauses, is not what a cluster
-# sees.
+# Guess: With a 1s election timeout, each follower waits a random 1 to 2s for its leader, and picks a new time for every
+# wait. So a leader that pauses for 1.3s loses the leadership about half the time, and is unlikely to survive eight such
+# pauses.
+# What happens: A follower picks its timeout once per term (raft.go, reset). A leader that has survived a 1.4s pause
+# survives every later 1.3s pause. After a lost leadership, the followers pick new timeouts, so it can be lost again
+# right away. A 2.3s pause always loses it. So you can't multiply the probability for one pause by the number of pauses.
 # Output seen:
 #   etcd 3.4.23: 1.4 s: lost, survived; then 1.3 s, eight times: 0 lost
 #   etcd 3.5.30: 1.4 s: survived; then 1.3 s, eight times: 0 lost

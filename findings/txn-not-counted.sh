@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5
 #
-# Guess: etcd_mvcc_txn_total is the number of transactions (its help: "Total number of txns seen by this member").
-# Kubernetes writes with nothing else: if the key is unchanged, put it, else read it. So its writes are to be seen
-# here.
-# What happens: such a transaction is not counted, whether it writes or is refused. What counts is how many operations
-# it carried out on the keys: two or more. A put behind a comparison is one. So the counter stands at 0 while the API
-# server writes.
+# Guess: etcd_mvcc_txn_total counts transactions (its help says "Total number of txns seen by this member"). Every
+# Kubernetes write is a transaction that puts the key if it is unchanged, and reads it otherwise. So the counter shows
+# these writes.
+# What happens: Such a transaction is not counted, whether its comparison succeeds or fails. etcd counts only
+# transactions that execute two or more key operations, and a conditional put is one. So the counter stays at 0 while
+# the API server writes.
 # Output seen:
 #   etcd 3.4.23: txn_total grew by 0 for 10 transactions that wrote, by 0 for 10 that were refused, by 1 for one of 2 puts
 #   etcd 3.5.30: txn_total grew by 0 for 10 transactions that wrote, by 0 for 10 that were refused, by 1 for one of 2 puts

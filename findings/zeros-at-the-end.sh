@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # etcd 3.4.23 and 3.5.30
 #
-# Guess: a member that is told to stop closes the connections of its clients, or answers what it knew last. A program
-# that reads raft's state from /debug/vars gets the member's identifier and term, or no answer.
-# What happens: on a connection that is open, 3.4 goes on answering for some milliseconds with 200, identifier 0 and term 0:
-# the member seems to have become another one, of a cluster that begins anew. 3.5 does not.
-# Output seen (number of answers, identifier, term):
+# Guess: A member that is shutting down either closes its client connections or returns its last known state. So a
+# program that reads the Raft state from /debug/vars gets the member's ID and term, or no response.
+# What happens: On an open connection, 3.4 responds for a few milliseconds with status 200, ID 0 and term 0. It looks
+# like a different member of a new cluster. 3.5 doesn't do this.
+# Output seen (number of responses, ID, term):
 #   etcd 3.4.23:    1763 3741efaf9a7b3633 2,    7 0 0
 #   etcd 3.5.30:    2554 3741efaf9a7b3633 2
 . "$(dirname "$0")/lib.bash"
