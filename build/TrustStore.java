@@ -8,8 +8,7 @@ import java.security.cert.CertificateFactory;
 import java.util.zip.ZipFile;
 
 /**
- * Writes the trusted certificates of a JDK from Debian's packages, whose path is the argument:
- * those that its modules bring, and those of the system.
+ * Writes the trust store of a JDK that was unpacked from Debian packages. The store combines the CA certificates in the JDK's modules with the system's CA certificates. The only argument is the path of the JDK.
  */
 final class TrustStore {
 

@@ -1,4 +1,6 @@
-/** Samplers of etcd members, over gRPC and over HTTP, and the loop that watches them. */
+/**
+ * Samples etcd members over gRPC and HTTP, and runs the loop that monitors them.
+ */
 @NullMarked
 package io.etcdprobe.watch;
 

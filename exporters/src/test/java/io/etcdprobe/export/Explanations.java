@@ -22,7 +22,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What logs and metrics may tell of the past. */
+/**
+ * Provides test explanations of past incidents, as derived from logs and metrics.
+ */
 public final class Explanations {
 
   private static final long SECOND = 1_000_000_000L;
@@ -32,7 +34,9 @@ public final class Explanations {
 
   private Explanations() {}
 
-  /** The disk of the leader stalled, and another member was elected. */
+  /**
+   * Returns an explanation in which the leader's disk stalled and another member was elected.
+   */
   public static Explanation stalledLeader() {
     Event sync =
         Event.of(
@@ -83,7 +87,9 @@ public final class Explanations {
                 List.of())));
   }
 
-  /** The quorum was lost without m2 and m3, and these members are named as down. */
+  /**
+   * Returns an explanation in which quorum was lost because m2 and m3 were missing. The given members are reported as down.
+   */
   public static Explanation withoutQuorum(String... named) {
     TimeRange time = new TimeRange(NIGHT, NIGHT + 20 * SECOND);
     return explanation(
@@ -102,7 +108,9 @@ public final class Explanations {
                 List.of())));
   }
 
-  /** There was an election, and nothing tells why. */
+  /**
+   * Returns an explanation of an election with no known cause.
+   */
   public static Explanation open() {
     Event elected =
         Event.of(
@@ -129,13 +137,15 @@ public final class Explanations {
                 List.of())));
   }
 
-  /** Nothing happened. */
+  /**
+   * Returns an explanation with no incidents.
+   */
   public static Explanation quiet() {
     return explanation(List.of());
   }
 
   /**
-   * Names and texts that try to move the cursor, to close an element, and to begin another line.
+   * Returns an explanation whose names and texts contain terminal escape sequences, HTML tags and line breaks.
    */
   public static Explanation hostile() {
     String name = "m\u001b[2J<script>\n|\u202e";
@@ -177,7 +187,9 @@ public final class Explanations {
                 List.of())));
   }
 
-  /** A member was slow twice, and nothing shows whether its disk or its processor was. */
+  /**
+   * Returns an explanation in which a member was slow twice, and the cause could be either its disk or its CPU.
+   */
   public static Explanation undecided() {
     Incident incident =
         new Incident(
@@ -195,7 +207,9 @@ public final class Explanations {
     return explanation(List.of(incident, incident));
   }
 
-  /** Lists of all pods made a member slow. */
+  /**
+   * Returns an explanation in which requests that list all pods slowed down a member.
+   */
   public static Explanation overloaded() {
     Event slow =
         Event.of(
@@ -226,7 +240,9 @@ public final class Explanations {
                 List.of())));
   }
 
-  /** A disk was slow, and the logs leave out what they would tell of elections. */
+  /**
+   * Returns an explanation of a slow disk, based on logs that contain only warnings and therefore omit elections.
+   */
   public static Explanation warningsOnly() {
     Event sync =
         Event.of(

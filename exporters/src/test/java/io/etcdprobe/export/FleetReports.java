@@ -15,14 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reports of many clusters. */
+/**
+ * Provides test reports that cover many clusters.
+ */
 public final class FleetReports {
 
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
   private FleetReports() {}
 
-  /** Clusters c0, c1, ... Of c1 a disk stalls, c2 was not judged, and in the others all is well. */
+  /**
+   * Returns a report on clusters named c0, c1, and so on. A disk stalls in c1, c2 has no report, and all other clusters are healthy.
+   */
   public static FleetReport of(int clusters) {
     List<ClusterState> states = new ArrayList<>();
     for (int i = 0; i < clusters; i++) {
@@ -33,7 +37,9 @@ public final class FleetReports {
     return FleetReport.of(NOW, states);
   }
 
-  /** The cluster c1, with what the sidecar of its leader says about who disturbs the disk. */
+  /**
+   * Returns a report on cluster c1 in which the leader's sidecar names the process that competes for the disk.
+   */
   public static FleetReport disturbed() {
     WatchReport report = report(1);
     Contributor backup =

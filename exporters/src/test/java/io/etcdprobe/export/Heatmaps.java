@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Heat maps that end at {@link WatchReports#NOW}, with fdatasyncs as a disk has them. */
+/**
+ * Provides test heat maps with realistic fdatasync latencies. All of them end at {@link WatchReports#NOW}.
+ */
 public final class Heatmaps {
 
   private static final Instant NOW = WatchReports.NOW;
@@ -24,12 +26,16 @@ public final class Heatmaps {
 
   private Heatmaps() {}
 
-  /** Nothing was measured yet. */
+  /**
+   * Returns a heat map with no measurements.
+   */
   public static Heatmap empty() {
     return shown(recorder(Map.of()), "m1");
   }
 
-  /** Fifty minutes, with a stall of some minutes. */
+  /**
+   * Returns a 50-minute heat map with a stall that lasts several minutes.
+   */
   public static Heatmap hour() {
     Map<Instant, Long> fdatasyncs = new TreeMap<>();
     fill(fdatasyncs, NOW.minus(Duration.ofMinutes(50)), NOW);
@@ -42,7 +48,9 @@ public final class Heatmaps {
     return shown(recorder, "m1");
   }
 
-  /** A day with a stall each hour since 13:30, a gap, and findings. */
+  /**
+   * Returns a 24-hour heat map with findings, a gap in the data, and one stall per hour from 13:30 on.
+   */
   public static Heatmap day() {
     Map<Instant, Long> fdatasyncs = new TreeMap<>();
     Instant start = Instant.parse("2026-01-01T03:10:00Z");
@@ -65,7 +73,9 @@ public final class Heatmaps {
     return shown(recorder, "m1");
   }
 
-  /** The members of a cluster, of which one has a slow disk since 22:00. */
+  /**
+   * Returns a heat map of all members of a cluster. One member's disk is slow from 22:00 on.
+   */
   public static Heatmap members() {
     HeatmapRecorder recorder = new HeatmapRecorder(null, HeatmapRecorder.COARSE);
     double[] bounds = new double[15];
@@ -90,7 +100,9 @@ public final class Heatmaps {
     return shown(recorder, "prod-eu");
   }
 
-  /** Hostile names, and fdatasyncs of each length in each column. */
+  /**
+   * Returns a heat map with malicious names and the full range of fdatasync latencies in every column.
+   */
   public static Heatmap hostile() {
     String name = "</title></style><script>alert(1)</script>".repeat(3);
     HeatmapRecorder recorder = new HeatmapRecorder("/" + name, HeatmapRecorder.FINE);

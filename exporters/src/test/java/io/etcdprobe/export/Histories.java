@@ -5,7 +5,9 @@ import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.member.ReadError;
 
-/** Histories of three members, m1 to m3. */
+/**
+ * Provides test histories of a cluster with three members, m1 to m3.
+ */
 public final class Histories {
 
   private Histories() {}
@@ -19,7 +21,9 @@ public final class Histories {
         Samples.follower("m3").healthy(seconds));
   }
 
-  /** Returns 100s in which the disk of m2 stalls twice, and m3 goes down. */
+  /**
+   * Returns a 100s history in which m2's disk stalls twice and m3 goes down.
+   */
   public static ClusterHistory troubled() {
     return of(
         WatchStatus.CRITICAL,

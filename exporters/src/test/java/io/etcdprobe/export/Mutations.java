@@ -9,12 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Documents in which one value is another than it should be. */
+/**
+ * Generates variants of a JSON document, each with one value replaced by an unexpected value.
+ */
 public final class Mutations {
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** What a careless program or a hostile person puts in the place of a value. */
+  /**
+   * The replacement values, which a buggy program or an attacker might send.
+   */
   private static final List<String> VALUES =
       List.of(
           "null",
@@ -30,7 +34,9 @@ public final class Mutations {
           "[null,null]",
           "{}");
 
-  /** Further items of an array are like its first ones. */
+  /**
+   * The number of items that are mutated per array. The remaining items have the same structure, so they are skipped.
+   */
   private static final int ITEMS = 2;
 
   private static final int EACH = 5;
@@ -43,14 +49,18 @@ public final class Mutations {
     this.root = root;
   }
 
-  /** Returns some for each place in the document, and each value in many places. */
+  /**
+   * Returns mutated copies of the document. Each position gets a few of the replacement values, and each value is used in many positions.
+   */
   public static List<byte[]> of(byte[] document) throws IOException {
     Mutations mutations = new Mutations(MAPPER.readTree(document));
     mutations.within(mutations.root);
     return mutations.documents;
   }
 
-  /** Keeps each fifth one, which is another value in each place. */
+  /**
+   * Keeps only every fifth mutation, so that the replacement values vary from one position to the next.
+   */
   private void add() throws IOException {
     if (count++ % EACH == 0) {
       documents.add(MAPPER.writeValueAsBytes(root));

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Preflights to show. */
+/**
+ * Provides preflight reports for rendering tests.
+ */
 public final class Preflights {
 
   private static final Instant START = Instant.parse("2026-05-01T08:00:00Z");
@@ -28,19 +30,25 @@ public final class Preflights {
 
   private Preflights() {}
 
-  /** Three members whose paths are well. */
+  /**
+   * Returns a report on three members with healthy network paths.
+   */
   public static PreflightReport healthy() {
     return report(List.of("a", "b", "c"), (from, to) -> List.of(well(to, 120_000)));
   }
 
-  /** Two members with an overlay beside the underlay. */
+  /**
+   * Returns a report on two members that have both an overlay and an underlay network.
+   */
   public static PreflightReport overlay() {
     return report(
         List.of("a", "b"),
         (from, to) -> List.of(well("10.0.0." + to, 120_000), well("10.244.0." + to, 150_000)));
   }
 
-  /** Large packets to b vanish, and nothing listens on c. */
+  /**
+   * Returns a report in which large packets to b are silently dropped and nothing listens on c.
+   */
   public static PreflightReport holed() {
     return report(
         List.of("a", "b", "c"),
@@ -49,7 +57,9 @@ public final class Preflights {
                 to.equals("c") ? closed() : to.equals("b") ? holed(from) : well(to, 90_000_000)));
   }
 
-  /** Texts that a stranger chose. */
+  /**
+   * Returns a report whose names and messages contain malicious text.
+   */
   public static PreflightReport hostile() {
     String evil = "\u001b[2J\u202e<script>\ud800\n" + "x".repeat(300);
     return report(
@@ -64,7 +74,9 @@ public final class Preflights {
                     List.of(new PortCheck(1, 0, evil)))));
   }
 
-  /** It was stopped before anything was probed. */
+  /**
+   * Returns the report of a run that was stopped before it probed any path.
+   */
   public static PreflightReport stopped() {
     return preflight().report("1.0", START, List.of("a", "b"), List.of(), 2, List.of());
   }

@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/** Disk reports to render. */
+/**
+ * Provides disk reports for rendering tests.
+ */
 public final class Reports {
 
   public static final long MILLI = 1_000_000;
@@ -38,13 +40,17 @@ public final class Reports {
 
   private Reports() {}
 
-  /** A healthy disk about which everything is known. */
+  /**
+   * Returns a report on a healthy disk with all details filled in.
+   */
   public static DiskReport healthy() {
     return report(
         nvme("Samsung SSD 990"), profile(8990, MILLI / 2, 10, 4 * MILLI), List.of(), List.of());
   }
 
-  /** A disk with two stalls, one of them long enough to cost the leadership. */
+  /**
+   * Returns a report on a disk with two stalls, one of which is long enough to trigger an election.
+   */
   public static DiskReport stalling() {
     return report(
         nvme("Samsung SSD 990"),
@@ -59,7 +65,9 @@ public final class Reports {
                 true)));
   }
 
-  /** A fast disk with one stall that is long enough to trigger an election. */
+  /**
+   * Returns a report on a fast disk with one stall that is long enough to trigger an election.
+   */
   public static DiskReport stallsOnce() {
     return report(
         nvme("Samsung SSD 990"),
@@ -68,7 +76,9 @@ public final class Reports {
         List.of());
   }
 
-  /** A disk that takes 1.5s for every fsync, so the run ends after two of them. */
+  /**
+   * Returns a report on a disk that takes 1.5s per fsync, so the run ends after only two calls.
+   */
   public static DiskReport hopeless() {
     return report(
         nvme("Samsung SSD 990"),
@@ -82,7 +92,9 @@ public final class Reports {
         List.of());
   }
 
-  /** A fast disk whose writes waited for a CPU. */
+  /**
+   * Returns a report on a fast disk whose writes were delayed by CPU contention.
+   */
   public static DiskReport slowedByCpus() {
     TargetWarning busy =
         new TargetWarning(
@@ -99,7 +111,9 @@ public final class Reports {
     return RecordBuilder.from(run).with("verdict", DiskJudge.withBusyCpus(run.verdict())).build();
   }
 
-  /** A fast disk that was measured for five seconds. */
+  /**
+   * Returns a report on a fast disk that was measured for only five seconds.
+   */
   public static DiskReport tooShort() {
     return report(
         nvme("Samsung SSD 990"),
@@ -111,7 +125,9 @@ public final class Reports {
         List.of());
   }
 
-  /** Nothing measured, nothing known. */
+  /**
+   * Returns a report with no measurements and no details about the disk.
+   */
   public static DiskReport empty() {
     TargetFacts unknown =
         RecordBuilder.of(TargetFacts.class)
@@ -130,7 +146,9 @@ public final class Reports {
         unknown, LatencyProfile.empty(), LatencyProfile.empty(), 0, noise, List.of(), List.of());
   }
 
-  /** A healthy disk whose names try to take over the reader's terminal. */
+  /**
+   * Returns a report on a healthy disk whose model name and warning contain terminal control characters.
+   */
   public static DiskReport hostile() {
     return report(
         nvme("\u001b[2J\"evil\"\r\nmodel\u0007"),
@@ -139,7 +157,9 @@ public final class Reports {
         List.of(new TargetWarning("x", "line\none\u001b[31m", false)));
   }
 
-  /** A healthy disk that was measured while the processors had too much to do. */
+  /**
+   * Returns a report on a healthy disk that was measured while the CPUs were overloaded.
+   */
   public static DiskReport busy() {
     return report(
         nvme("Samsung SSD 990"),
@@ -149,13 +169,17 @@ public final class Reports {
             new TargetWarning("cpu-contention", "busy processors caused the latencies", false)));
   }
 
-  /** The same run, beside which others wrote to the disk. */
+  /**
+   * Returns a copy of the report in which the given processes also wrote to the disk during the run.
+   */
   public static DiskReport beside(DiskReport run, HostNoise.OtherWriter... writers) {
     HostNoise host = RecordBuilder.from(run.host()).with("otherWriters", List.of(writers)).build();
     return RecordBuilder.from(run).with("host", host).build();
   }
 
-  /** A healthy disk whose path and model are the given text. */
+  /**
+   * Returns a report on a healthy disk that uses the given text as both its path and its model.
+   */
   public static DiskReport named(String name) {
     return report(nvme(name, name), profile(9000, MILLI, 0, 0), List.of(), List.of());
   }
@@ -258,7 +282,9 @@ public final class Reports {
         .build();
   }
 
-  /** A point each second, with the stalls where they ended. */
+  /**
+   * Builds a timeline with one point per second. Each stall appears in the second in which it ended.
+   */
   private static RunTimeline timeline(
       LatencyProfile fsync, LatencyProfile commit, List<Stall> stalls, long measured) {
     List<RunTimeline.Point> points = new ArrayList<>();
@@ -300,7 +326,9 @@ public final class Reports {
         writes);
   }
 
-  /** Eight seconds of writes that take so long. */
+  /**
+   * Returns the IOPS of eight seconds of back-to-back writes that each take {@code nanos} nanoseconds.
+   */
   private static SequentialIops backToBack(double nanos) {
     WriteCounter writes = new WriteCounter();
     for (double at = nanos; at < 8 * SECOND; at += nanos) {

@@ -29,7 +29,9 @@ import java.util.Random;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Reports that a sidecar may make. */
+/**
+ * Provides sidecar reports for tests.
+ */
 public final class SidecarReports {
 
   private static final long MILLI = 1_000_000;
@@ -38,17 +40,23 @@ public final class SidecarReports {
 
   private SidecarReports() {}
 
-  /** Nothing is wrong beside m1. */
+  /**
+   * Returns a report from m1's sidecar with no problems.
+   */
   public static SidecarReport healthy() {
     return sidecar("m1", WatchReports.healthy(), probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
-  /** Nothing is wrong with the watched members, but half of the members are not watched. */
+  /**
+   * Returns a report in which the monitored members are healthy but half of the members are not monitored.
+   */
   public static SidecarReport partly() {
     return sidecar("m1", WatchReports.partly(), probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
-  /** The disk of m2, the leader, stalls, and a sample hangs. */
+  /**
+   * Returns a report in which the disk of the leader, m2, stalls and a disk probe sample hangs.
+   */
   public static SidecarReport critical() {
     List<Stall> stalls =
         List.of(
@@ -63,12 +71,16 @@ public final class SidecarReports {
         host());
   }
 
-  /** Started a moment ago: nothing is known, the probe is off. */
+  /**
+   * Returns the report of a sidecar that has just started, with no data yet and the disk probe off.
+   */
   public static SidecarReport blind() {
     return sidecar("", WatchReports.blind(), DiskProbeReport.off(), null);
   }
 
-  /** Every text that can be a name is malicious. */
+  /**
+   * Returns a report in which every name field contains malicious text.
+   */
   public static SidecarReport hostile() {
     String evil = "<script>alert('1')</script>\"'&\u0000\u001b[31m\n\\ \ud83d";
     WatchReport watch = WatchReports.hostile();
@@ -107,7 +119,9 @@ public final class SidecarReports {
         false);
   }
 
-  /** Members with the given names, which may be malicious or equal. */
+  /**
+   * Returns a report on members with the given names, which may be malicious or duplicated.
+   */
   public static SidecarReport named(String... names) {
     List<Finding> findings =
         List.of(
@@ -142,19 +156,25 @@ public final class SidecarReports {
     return sidecar(names[0], watch, probe(ProbeState.RUNNING, 0, List.of()), host());
   }
 
-  /** A report with another timing. */
+  /**
+   * Returns a copy of the report with the given election timing.
+   */
   public static SidecarReport with(SidecarReport report, ElectionTiming timing) {
     return RecordBuilder.from(report).with("timing", MemberTiming.configured(timing)).build();
   }
 
-  /** A report with another watch. */
+  /**
+   * Returns a copy of the report with the given watch report.
+   */
   public static SidecarReport with(SidecarReport report, WatchReport watch) {
     return RecordBuilder.from(report)
         .with("watch", watch.with(peers(report.member(), watch)))
         .build();
   }
 
-  /** A sample that was due at 0, began at once, and took this long. */
+  /**
+   * Returns a sample that was scheduled at time 0, started without delay, and has the given write and fsync latencies.
+   */
   public static DiskSample sample(long writeNanos, long fsyncNanos, StallOrigin origin) {
     return new DiskSample(WatchReports.NOW, 0, 0, writeNanos, writeNanos + fsyncNanos, origin);
   }
@@ -255,7 +275,9 @@ public final class SidecarReports {
     return new Stall(at, nanos, Phase.WAL_FSYNC, origin);
   }
 
-  /** Nothing can be seen any more. */
+  /**
+   * Returns a report with unknown status, as when the cluster can no longer be observed.
+   */
   public static WatchReport lost() {
     return WatchReport.unknown(WatchReports.NOW);
   }

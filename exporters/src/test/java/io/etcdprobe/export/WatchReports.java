@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reports that a watch may make. */
+/**
+ * Provides watch reports for tests.
+ */
 public final class WatchReports {
 
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -33,19 +35,25 @@ public final class WatchReports {
 
   private WatchReports() {}
 
-  /** Three members, nothing wrong. */
+  /**
+   * Returns a report on three healthy members.
+   */
   public static WatchReport healthy() {
     return report(
         "m1", List.of(member("m1", "leader"), member("m2", "follower"), member("m3")), List.of());
   }
 
-  /** One member's disk stalls, another one does not answer, a database is near its quota. */
+  /**
+   * Returns a report in which one member's disk stalls, another member does not respond, and a database is near its quota.
+   */
   public static WatchReport troubled() {
     return report(
         "m2", List.of(stalling(), down(), member("m1")), List.of(stalls(), gone(), quota()));
   }
 
-  /** Two of four members are watched. */
+  /**
+   * Returns a report in which only two of four members are monitored.
+   */
   public static WatchReport partly() {
     WatchReport watched =
         report("m1", List.of(member("m1", "leader"), member("m2", "follower")), List.of());
@@ -71,7 +79,9 @@ public final class WatchReports {
         .build();
   }
 
-  /** There is no leader, and nothing is known. */
+  /**
+   * Returns a report with no known leader and no data about the members.
+   */
   public static WatchReport blind() {
     MemberReport unknown =
         new MemberReport(
@@ -92,7 +102,9 @@ public final class WatchReports {
     return RecordBuilder.from(WatchReport.unknown(NOW)).with("members", List.of(unknown)).build();
   }
 
-  /** Malicious names and texts, and figures that are not numbers. */
+  /**
+   * Returns a report with malicious names and texts, and with NaN and infinite values.
+   */
   public static WatchReport hostile() {
     List<MemberReport> members = new ArrayList<>();
     List<UnwatchedMember> unwatched = new ArrayList<>();
@@ -180,9 +192,9 @@ public final class WatchReports {
   }
 
   /**
-   * Returns protection that stands down, because a move did not help 30 seconds ago.
+   * Returns a protection state that is suspended because a leadership transfer 30s ago did not help.
    *
-   * @param names the recovering members; the move went from the first to m1
+   * @param names the recovering members. The leadership moved from the first of them to m1.
    */
   public static Protection protection(List<String> names) {
     String member = names.getFirst();
@@ -197,7 +209,9 @@ public final class WatchReports {
             event(ProtectionEvent.Kind.DID_NOT_HELP, member, 790 * MILLI)));
   }
 
-  /** Returns an event of 30 seconds ago about a move from the member to m1. */
+  /**
+   * Returns an event from 30s ago about a leadership transfer from the given member to m1.
+   */
   public static ProtectionEvent event(
       ProtectionEvent.Kind kind, String member, @Nullable Long writeAfterNanos) {
     return new ProtectionEvent(
@@ -212,12 +226,16 @@ public final class WatchReports {
         writeAfterNanos);
   }
 
-  /** A healthy member. */
+  /**
+   * Returns a healthy follower with the given name.
+   */
   public static MemberReport member(String name) {
     return member(name, "follower");
   }
 
-  /** A healthy member. */
+  /**
+   * Returns a healthy member with the given name and role.
+   */
   public static MemberReport member(String name, String role) {
     return new MemberReport(
         name,
@@ -240,7 +258,9 @@ public final class WatchReports {
         MemberTiming.configured(ElectionTiming.DEFAULT));
   }
 
-  /** Two members of which nothing tells the timing, nor, of the first, the disk. */
+  /**
+   * Returns a report on two members whose election timing is unknown. The first member's disk latency is also unknown.
+   */
   public static WatchReport unseen() {
     return report("m1", List.of(unseen("m1", false), unseen("m2", true)), List.of());
   }
@@ -292,7 +312,9 @@ public final class WatchReports {
         null);
   }
 
-  /** The leader's disk stalls. */
+  /**
+   * Returns a critical finding that the leader's disk stalls.
+   */
   public static Finding stalls() {
     return new Finding(
         "m2",
@@ -306,7 +328,9 @@ public final class WatchReports {
         "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5`");
   }
 
-  /** A member does not answer. */
+  /**
+   * Returns a critical finding that m3 is down.
+   */
   public static Finding gone() {
     return new Finding(
         "m3",
@@ -330,13 +354,17 @@ public final class WatchReports {
         "compact and defragment, or raise --quota-backend-bytes");
   }
 
-  /** A report about three members. */
+  /**
+   * Returns a report on a three-member cluster with one leader change, dated {@code NOW}.
+   */
   public static WatchReport report(
       String leader, List<MemberReport> members, List<Finding> findings) {
     return report(NOW, leader, 1, members, findings);
   }
 
-  /** A report about three members. */
+  /**
+   * Returns a report on a three-member cluster with the given time and number of leader changes.
+   */
   public static WatchReport report(
       Instant time,
       String leader,

@@ -22,7 +22,9 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command itself; it always needs a subcommand. */
+/**
+ * The root command, which always requires a subcommand.
+ */
 @Command(
     name = "etcd-probe",
     description = {"Find out whether a disk, CPU or network problem will take etcd down."},
@@ -35,7 +37,9 @@ import picocli.CommandLine.Command;
     })
 final class EtcdProbe {
 
-  /** In the order of the help. */
+  /**
+   * All subcommands, in the order in which the help lists them.
+   */
   private static final List<Class<?>> COMMANDS =
       List.of(
           CheckCommand.class,
@@ -53,7 +57,9 @@ final class EtcdProbe {
           CompletionCommand.class,
           ManualCommand.class);
 
-  /** These describe all commands, so they need them all. */
+  /**
+   * Commands that describe all other commands, so their parser must include every command.
+   */
   private static final Set<String> REFERENCES = Set.of("completion", "manual");
 
   private EtcdProbe() {}
@@ -64,8 +70,7 @@ final class EtcdProbe {
   }
 
   /**
-   * Returns a parser for arguments that start with this word. If the word is a command, the others
-   * are left out, because reading their annotations is slow.
+   * Returns a parser for arguments that start with this word. If the word names a command, the parser omits the other commands, because reading their annotations is slow.
    */
   static CommandLine parser(String firstWord) {
     List<Class<?>> named =
@@ -82,7 +87,8 @@ final class EtcdProbe {
     commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
     Help.addOptionsTo(root.getCommandSpec());
     return root.setCaseInsensitiveEnumValuesAllowed(true)
-        // A directory may be called @backup, and a file's content must not appear in a message.
+        // Disables @file expansion, because a directory can be named @backup, and file contents
+        // must not appear in error messages.
         .setExpandAtFiles(false);
   }
 }

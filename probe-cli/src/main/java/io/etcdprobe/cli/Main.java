@@ -23,8 +23,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The entry point. It turns every failure into one line and an exit status, and exits with that
- * status. Apart from this class, only a signal ends the process.
+ * The entry point. It converts every failure into a one-line message and an exit status. Only this class or a signal terminates the process.
  */
 public final class Main {
 
@@ -38,21 +37,21 @@ public final class Main {
     }
     leaveNoMemoryInCoreDumps();
     Deadline.mayEndProcess();
-    // A PrintStream hides why it cannot write.
+    // Uses the raw stream because a PrintStream hides the cause of a write error.
     OutputStream raw = new FileOutputStream(FileDescriptor.out);
     int status;
     try {
       status = run(arguments, System.out, raw, System.err);
     } catch (Error broken) {
-      // The JVM itself would exit with 1, which means a warning here.
+      // On an uncaught error the JVM would exit with 1, which etcd-probe uses for WARNING.
       OutputAudience outputAudience = OutputAudience.of(List.of(arguments));
       outputAudience.fail("cannot run on this machine: " + broken, System.out, System.err);
       status = stays ? ExitStatus.TRY_AGAIN : outputAudience.status(ExitStatus.UNKNOWN);
     }
     System.out.flush();
     System.err.flush();
-    // Runtime.exit would set up logging to log the call, and would wait for shutdown hooks, which
-    // we do not have.
+    // Uses halt because Runtime.exit would initialize logging to log the call, and would wait for
+    // shutdown hooks, which we do not use.
     Runtime.getRuntime().halt(status);
   }
 
@@ -61,16 +60,13 @@ public final class Main {
   }
 
   /**
-   * The memory holds passwords and keys. The launcher's limit for the size of core dumps does not
-   * do: images do not have it, and the kernel does not heed it if a program takes the dumps
-   * (core(5)). This cannot be done earlier, because the JVM adds mappings to the filter when it
-   * starts.
+   * Excludes process memory from core dumps, because it contains passwords and keys. The launcher's core size limit is not enough, because container images do not set it and the kernel ignores it when dumps are piped to a program (core(5)). The filter cannot be set earlier, because the JVM adds mappings to it at startup.
    */
   private static void leaveNoMemoryInCoreDumps() {
     try (OutputStream filter = new FileOutputStream("/proc/self/coredump_filter")) {
       filter.write('0');
     } catch (IOException noSuchKernel) {
-      // Then there is nothing more to do about it.
+      // This kernel does not let us set the filter, and there is no alternative.
     }
   }
 
@@ -85,7 +81,7 @@ public final class Main {
       return new IopingCommand(raw, err).run(words);
     }
     if (List.of(arguments).equals(List.of("--version"))) {
-      // The same as --version below, but without first reading the annotations of all commands.
+      // Handles a lone --version early, to avoid reading the annotations of all commands.
       out.println(Version.text());
       return ExitStatus.OK;
     }
@@ -126,7 +122,7 @@ public final class Main {
           return ExitStatus.UNKNOWN;
         })
         .setExecutionStrategy(parsed -> {
-          // A monitoring system would take a warning for the result.
+          // A monitoring system would mistake a warning line for the result.
           if (!audience.monitors()) {
             AccessOptions.warnings(invocation.command())
                 .forEach(warning -> err.println("etcd-probe: warning: " + warning));
@@ -140,7 +136,9 @@ public final class Main {
     return audience.status(root.execute(arguments));
   }
 
-  /** Whether the message is for the user; else it is a defect. */
+  /**
+   * Returns whether this is an expected error with a message for the user, rather than a bug.
+   */
   private static boolean known(Exception failed) {
     return failed instanceof ProbeException || failed instanceof UsageException;
   }

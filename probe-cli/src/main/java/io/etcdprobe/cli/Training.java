@@ -19,15 +19,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Trains the ahead-of-time caches of the distribution: runs every command once, in one process per
- * cache, so that the cache contains everything that a start loads and links. Only the build runs
- * this class.
+ * Trains the ahead-of-time caches of the distribution. It runs every command once, in one process per cache, so that the cache contains every class that is loaded and linked at startup. Only the build runs this class.
  */
 public final class Training {
 
   private Training() {}
 
-  /** Runs the commands of one cache on a directory. The build removes the files there. */
+  /**
+   * Runs the commands for one cache in a working directory, which the build cleans up afterward.
+   */
   public static void main(String[] arguments) throws Exception {
     Path work = Path.of(arguments[1]);
     run("--version");
@@ -46,7 +46,7 @@ public final class Training {
     List<String> disk =
         new ArrayList<>(List.of("disk", "--count=300", "--rate=max", "--warmup=100ms"));
     for (OptionSpec option : new CommandLine(new DiskCommand()).getCommandSpec().options()) {
-      // The files of the connection options are read, not written.
+      // Skips the connection options, because their files are inputs, not outputs.
       if (option.paramLabel().equals("FILE") && !AccessOptions.contains(option)) {
         disk.add(option.longestName() + "=" + work.resolve(option.longestName().substring(2)));
       }
@@ -63,7 +63,8 @@ public final class Training {
   }
 
   private static int cluster(Path work) throws Exception {
-    // Nobody listens at that address. Reading answers is only a small part of what is loaded.
+    // Nothing listens on this address. That is enough for training, because response handling is
+    // only a small share of the loaded code.
     int status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
     run("top", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
     sidecar(work);

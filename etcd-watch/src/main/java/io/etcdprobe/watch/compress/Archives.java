@@ -35,7 +35,7 @@ public final class Archives {
   /**
    * Reads a tar archive and leaves the stream open. Does not expand sparse files.
    *
-   * @throws IOException if the archive is truncated or damaged, after the files before the damage
+   * @throws IOException if the archive is truncated or damaged. Files before the damage have already been passed to the consumer.
    */
   public static void readTar(BufferedInputStream in, BiConsumer<String, InputStream> files)
       throws IOException {
@@ -51,7 +51,9 @@ public final class Archives {
     IOUtils.consume(in);
   }
 
-  /** Returns false for links and devices too, which {@link TarArchiveEntry#isFile} accepts. */
+  /**
+   * Returns whether the entry is a regular file. Unlike {@link TarArchiveEntry#isFile}, this excludes links and devices.
+   */
   private static boolean isRegularFile(TarArchiveEntry entry) {
     byte type = entry.getLinkFlag();
     return !entry.isDirectory()
@@ -59,11 +61,9 @@ public final class Archives {
   }
 
   /**
-   * Reads a zip archive and leaves the stream open. Uses the JDK's reader, because the one in
-   * Commons Compress does not verify checksums.
+   * Reads a zip archive and leaves the stream open. Uses the JDK's reader, because Commons Compress does not verify checksums.
    *
-   * @throws IOException if the archive is truncated, damaged or exceeds the ratio limit, after the
-   *     files before the damage
+   * @throws IOException if the archive is truncated, damaged or exceeds the compression ratio limit. Earlier files have already been passed to the consumer.
    */
   public static void readZip(InputStream in, BiConsumer<String, InputStream> files)
       throws IOException {
@@ -128,7 +128,7 @@ public final class Archives {
     protected byte @Nullable [] readRecord() throws IOException {
       byte[] header = super.readRecord();
       if (header == null && !isAtEOF()) {
-        // The library would take this for the end of the archive.
+        // The library would treat a missing header as the normal end of the archive.
         throw new EOFException("the archive has no end marker, so files may be missing");
       }
       if (header == null || isAtEOF() || isEOFRecord(header)) {
@@ -183,7 +183,9 @@ public final class Archives {
 
     private static final int SIGNATURE = 0x504b0506;
 
-    /** Means that the number is in the zip64 record. */
+    /**
+     * The entry count that signals that the real count is in the zip64 record.
+     */
     private static final int ALL_BITS = 0xffff;
 
     private int lastFour;

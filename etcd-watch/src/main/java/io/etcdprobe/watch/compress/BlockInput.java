@@ -12,7 +12,9 @@ abstract class BlockInput extends InputStream {
 
   final BufferedInputStream in;
 
-  /** Whether a block was replaced. */
+  /**
+   * Whether a truncated block was replaced.
+   */
   boolean truncated;
 
   private InputStream block = new ByteArrayInputStream(new byte[0]);
@@ -21,10 +23,14 @@ abstract class BlockInput extends InputStream {
     this.in = in;
   }
 
-  /** Returns the next bytes for the decoder, or none to pass the rest of the input on as it is. */
+  /**
+   * Returns the next bytes for the decoder. An empty array means that the rest of the input is passed through unchanged.
+   */
   abstract byte[] next() throws IOException;
 
-  /** Wraps the decoder of this stream, so that it blames a replaced block on the truncation. */
+  /**
+   * Wraps the decoder of this stream, so that a failure after a replaced block is reported as truncation.
+   */
   final InputStream reportingTruncation(InputStream decoder) {
     return new ProxyInputStream(decoder) {
       @Override

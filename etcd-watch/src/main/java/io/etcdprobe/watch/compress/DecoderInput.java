@@ -6,13 +6,13 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Returns what a decoder produced before it failed, and then the failure on every later read.
- * {@link #available} is always 0, so that a buffer around this stream does not read ahead into the
- * failure and drop what it has.
+ * Delivers the output that a decoder produced before it failed, and then throws the failure on every later read. {@link #available} is always 0, so that a buffer around this stream does not read ahead, hit the failure and lose its buffered data.
  */
 final class DecoderInput extends InputStream {
 
-  /** Some decoders discard all output of the call that fails, so each call asks for little. */
+  /**
+   * Some decoders discard all output of a failing call, so each call requests only this many bytes.
+   */
   private static final int SMALL_READ = 256;
 
   private final InputStream decoder;
@@ -54,7 +54,7 @@ final class DecoderInput extends InputStream {
         failure =
             failed.getMessage() == null ? new EOFException(Decompression.reason(failed)) : failed;
       } catch (RuntimeException damaged) {
-        // The Zstandard decoder reports damaged input this way.
+        // The Zstandard decoder reports damaged input with an unchecked exception.
         failure = new IOException("is damaged: " + damaged.getMessage(), damaged);
       }
     }

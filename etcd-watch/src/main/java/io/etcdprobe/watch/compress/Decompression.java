@@ -22,13 +22,17 @@ public final class Decompression {
   /** The buffer size of the returned streams, in bytes. */
   public static final int BUFFER_BYTES = 1 << 16;
 
-  /** The memory that a file from {@code xz -9} needs, in KiB (xz(1)). The heap has room for one. */
+  /**
+   * The memory needed to decode a file from {@code xz -9}, in KiB (xz(1)). The heap has room for only one such decoder.
+   */
   public static final int XZ_BEST_KIB = 65 << 10;
 
   /** The memory that a file from {@code xz -6}, the default, needs, in KiB. */
   public static final int XZ_DEFAULT_KIB = 9 << 10;
 
-  /** The highest compression ratio. A log that repeats one line reaches about 100. */
+  /**
+   * The maximum allowed compression ratio. A log that repeats one line reaches about 100.
+   */
   private static final long MAX_RATIO = 300;
 
   /** The ratio is not limited below this output size. */
@@ -59,7 +63,9 @@ public final class Decompression {
     };
   }
 
-  /** Returns a decoder's output, which fails when it exceeds the ratio limit. */
+  /**
+   * Wraps a decoder so that reading fails when the compression ratio exceeds the limit.
+   */
   static InputStream limited(InputStream decoder, BoundedInputStream compressed) {
     return new ProxyInputStream(decoder) {
       private long bytes;

@@ -11,8 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Sends and receives raw bulk data: blocks, each after its length as an int. A length of 0 ends it,
- * and the CRC32C of all blocks follows as a long.
+ * Sends and receives raw bulk data. The data is a sequence of blocks, each preceded by its length as an int. A length of 0 marks the end and is followed by the CRC32C of all blocks as a long.
  */
 final class BulkData {
 
@@ -21,10 +20,10 @@ final class BulkData {
   private BulkData() {}
 
   /**
-   * Sends bulk data.
+   * Sends bulk data until the size limit or the time limit is reached.
    *
-   * @param bytes most bytes to send
-   * @param nanos longest time
+   * @param bytes the maximum number of bytes to send
+   * @param nanos the maximum time to send, in nanoseconds
    */
   static void send(OutputStream out, long bytes, long nanos, NanoClock clock) throws IOException {
     byte[] block = new byte[Integer.BYTES + BLOCK_BYTES];
@@ -46,20 +45,20 @@ final class BulkData {
   }
 
   /**
-   * Receives bulk data until its end. The time begins with the first block.
+   * Receives bulk data up to the end marker. The measured time starts at the first block.
    *
-   * @throws IOException if the connection ends before
+   * @throws IOException if the connection closes before the end marker
    */
   static Message.BulkReceived take(InputStream raw, NanoClock clock) throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(raw, BLOCK_BYTES));
     byte[] block = new byte[BLOCK_BYTES];
     CRC32C crc = new CRC32C();
-    // The time from the request to the first block is the path's round trip, not its bandwidth.
+    // Start timing at the first block. The wait for that block measures latency, not bandwidth.
     long start = 0;
     long bytes = 0;
     for (int length = in.readInt(); length != 0; length = in.readInt()) {
       if (length < 0 || length > BLOCK_BYTES) {
-        // The length itself was corrupted; the rest cannot be read.
+        // The length field is corrupted, so the rest cannot be read.
         return new Message.BulkReceived(bytes, Math.max(1, clock.nanoTime() - start), false);
       }
       in.readFully(block, 0, length);

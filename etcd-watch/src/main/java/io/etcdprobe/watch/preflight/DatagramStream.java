@@ -17,11 +17,13 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The prober's side of a stream of datagrams to one address. One thread sends, another receives.
+ * Sends a stream of UDP datagrams to one address and records the responses, on the prober's side. One thread sends and another receives.
  */
 final class DatagramStream implements AutoCloseable {
 
-  /** A heartbeat message of raft with its headers. */
+  /**
+   * The size of a Raft heartbeat message, including its headers.
+   */
   private static final int SIZE_BYTES = 100;
 
   private final DatagramChannel channel;
@@ -40,9 +42,11 @@ final class DatagramStream implements AutoCloseable {
   private int highest = -1;
 
   /**
-   * @param session the other side's session
-   * @param datagrams how many are planned
-   * @throws IOException if no datagram can be sent there
+   * Opens the UDP socket and starts the receiver thread.
+   *
+   * @param session the ID of the session on the remote listener
+   * @param datagrams the number of datagrams that will be sent
+   * @throws IOException if datagrams cannot be sent to the address
    */
   DatagramStream(
       InetSocketAddress address,
@@ -84,7 +88,7 @@ final class DatagramStream implements AutoCloseable {
     try {
       channel.write(bytes);
     } catch (IOException refused) {
-      // A firewall of this host, or an earlier datagram was rejected: this one is lost.
+      // A local firewall blocked this datagram, or an earlier one was rejected. It counts as lost.
     }
   }
 
@@ -100,7 +104,7 @@ final class DatagramStream implements AutoCloseable {
       } catch (ClosedChannelException closed) {
         return;
       } catch (IOException refused) {
-        // The other host rejected a datagram.
+        // The remote host rejected a datagram.
       }
     }
   }
@@ -125,9 +129,9 @@ final class DatagramStream implements AutoCloseable {
   }
 
   /**
-   * The records of both sides.
+   * Combines the local and remote records of the stream into one trace.
    *
-   * @param seen the other side's part
+   * @param seen the records of the remote side
    */
   synchronized UdpTrace trace(Message.SessionRecord seen, long intervalNanos) {
     return new UdpTrace(

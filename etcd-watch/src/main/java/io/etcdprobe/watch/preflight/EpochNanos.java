@@ -2,7 +2,9 @@ package io.etcdprobe.watch.preflight;
 
 import java.time.Instant;
 
-/** A time of day as nanoseconds since 1970. A long holds them until the year 2262. */
+/**
+ * Converts a wall-clock time to nanoseconds since 1970. The value fits in a long until the year 2262.
+ */
 final class EpochNanos {
 
   private EpochNanos() {}

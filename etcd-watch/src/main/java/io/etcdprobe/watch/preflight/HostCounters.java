@@ -11,16 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's counters since boot; -1 if unavailable.
+ * The kernel's counters since boot. A counter is -1 if it is unavailable.
  *
- * @param stealTicks time that the hypervisor gave to others (/proc/stat)
- * @param allTicks all time
- * @param pressureMicros time in which something waited for a processor (/proc/pressure/cpu)
- * @param atNanos when it was read
- * @param softnetDropped packets dropped before any socket (/proc/net/softnet_stat)
- * @param softnetSqueezed how often the processing of packets was deferred
- * @param retransmits TCP segments sent again (/proc/net/snmp)
- * @param interfaceDropped packets dropped by interfaces (/proc/net/dev)
+ * @param stealTicks CPU time that the hypervisor gave to other guests, in clock ticks (/proc/stat)
+ * @param allTicks total CPU time, in clock ticks
+ * @param pressureMicros time during which at least one task waited for a CPU, in microseconds (/proc/pressure/cpu)
+ * @param atNanos the time of the reading on the monotonic clock
+ * @param softnetDropped packets dropped before they reached a socket (/proc/net/softnet_stat)
+ * @param softnetSqueezed the number of times that packet processing was deferred
+ * @param retransmits retransmitted TCP segments (/proc/net/snmp)
+ * @param interfaceDropped packets dropped by network interfaces (/proc/net/dev)
  */
 record HostCounters(
     long stealTicks,
@@ -63,7 +63,9 @@ record HostCounters(
         interfaceDropped(lines(proc.resolve("net/dev"))));
   }
 
-  /** {@code some avg10=0.00 avg60=0.00 avg300=0.00 total=12345}, microseconds. */
+  /**
+   * Parses the total, in microseconds, from a line like {@code some avg10=0.00 avg60=0.00 avg300=0.00 total=12345}.
+   */
   private static long pressure(List<String> cpu) {
     for (String line : cpu) {
       int at = line.indexOf(" total=");
@@ -83,7 +85,9 @@ record HostCounters(
     return sum;
   }
 
-  /** A line of names is followed by a line of values, both with the same first word. */
+  /**
+   * Parses {@code RetransSegs} from /proc/net/snmp. The file has a line of names followed by a line of values, and both start with {@code Tcp:}.
+   */
   private static long retransmits(List<String> snmp) {
     String[] names = {};
     for (String line : snmp) {
@@ -113,9 +117,9 @@ record HostCounters(
   }
 
   /**
-   * The load since an earlier reading.
+   * Returns the host's load since an earlier reading.
    *
-   * @param standstill this process's wake-up delays since then; null if unknown
+   * @param standstill the wake-up delays of this process since that reading, or null if unknown
    */
   HostLoad since(HostCounters before, Path proc, @Nullable PauseMeter standstill) {
     long ticks = allTicks - before.allTicks;

@@ -21,25 +21,29 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes each member probe each other one of its mesh, one pair at a time. Use from one thread. */
+/**
+ * Makes each member probe every other member of its mesh, one pair at a time. Use this class from a single thread.
+ */
 public final class Mesh {
 
   private static final int CALL_MILLIS = 5_000;
 
-  /** Longest silence of a listener. While it probes, it reports each second. */
+  /**
+   * The read timeout for a listener's messages. A listener reports progress every second while it probes.
+   */
   private static final int SILENCE_MILLIS = 60_000;
 
   /**
-   * The members to probe and the plan.
+   * The members to probe and the probe settings.
    *
-   * @param meshes the members that probe each other
-   * @param ports the ports to try; the first one is the peer port
+   * @param meshes the groups of members. The members of one group probe each other.
+   * @param ports the ports to try. The first one is the peer port.
    * @param token the secret that all members share
    * @param duration how long each pair is probed
-   * @param datagramInterval time between two datagrams
+   * @param datagramInterval the time between two datagrams
    * @param heartbeat the cluster's heartbeat interval
-   * @param bulk how long bulk data is sent each way; zero for none
-   * @param version of the program; a listener of another one is refused
+   * @param bulk how long bulk data is sent in each direction, or zero to skip it
+   * @param version the version of this program. Listeners with a different version are rejected.
    */
   public record Options(
       List<List<PreflightMember>> meshes,
@@ -51,30 +55,36 @@ public final class Mesh {
       Duration bulk,
       String version) {
 
-    /** How many ordered pairs are to be probed. */
+    /**
+     * Returns the number of ordered pairs to probe.
+     */
     public int pairs() {
       return meshes.stream().mapToInt(mesh -> mesh.size() * (mesh.size() - 1)).sum();
     }
   }
 
-  /** Receives the progress. */
+  /**
+   * Receives progress reports and results.
+   */
   public interface Observer {
 
     /**
-     * A pair is being probed.
+     * Reports progress on the pair that is being probed.
      *
-     * @param what the current step
+     * @param what a description of the current step
      */
     void doing(PreflightMember from, PreflightMember to, String what);
 
     /**
-     * A pair was probed.
+     * Reports the results for a pair.
      *
-     * @param paths one for each address of the second member
+     * @param paths one record for each address of the target member
      */
     void recorded(PreflightMember from, PreflightMember to, List<PathRecord> paths);
 
-    /** Whether to stop before the next pair. */
+    /**
+     * Returns whether the run should stop before the next pair.
+     */
     boolean stopped();
   }
 
@@ -82,14 +92,18 @@ public final class Mesh {
   private final NanoClock clock;
   private final InstantSource time;
 
-  /** The result of {@link #absence} for members that did not answer. */
+  /**
+   * The cached results of {@link #absence} for members whose listener could not be reached.
+   */
   private final Map<PreflightMember, String> absences = new HashMap<>();
 
   private volatile @Nullable AuthenticatedConnection current;
 
   /**
-   * @param clock measures how long it takes
-   * @param time stamps records
+   * Creates a run over the given members.
+   *
+   * @param clock measures durations
+   * @param time provides the timestamps of records
    */
   public Mesh(Options options, NanoClock clock, InstantSource time) {
     this.options = options;
@@ -98,8 +112,7 @@ public final class Mesh {
   }
 
   /**
-   * Probes all ordered pairs. An unreachable member is a result, not a failure: each of its pairs
-   * has the reason.
+   * Probes all ordered pairs. An unreachable member does not fail the run. Instead, the reason is recorded for each pair that includes the member.
    */
   public void run(Observer observer) throws InterruptedException {
     for (List<PreflightMember> mesh : options.meshes()) {
@@ -121,8 +134,7 @@ public final class Mesh {
   }
 
   /**
-   * Probes a pair. Without a listener at both ends, the path is not probed, or the result does not
-   * count.
+   * Probes a pair if its listeners are present. If the source has no listener, the path is not probed. If the target has none and no port was reached, the result is replaced with that reason.
    */
   private List<PathRecord> present(PreflightMember from, PreflightMember to, Observer observer)
       throws InterruptedException {
@@ -132,7 +144,7 @@ public final class Mesh {
       return failed(to, absent);
     }
     List<PathRecord> paths = pair(from, to, observer);
-    // A firewall may reject this host and accept the other member.
+    // A firewall may reject this host but accept the probing member.
     boolean reached =
         paths.stream().flatMap(path -> path.ports().stream()).anyMatch(PortCheck::reached);
     absent = absences.getOrDefault(to, "");
@@ -140,8 +152,7 @@ public final class Mesh {
   }
 
   /**
-   * Calls all members that answered before, not only the present pair: a listener ends by itself
-   * after some time without a call, and others may have to wait for long.
+   * Connects to all members that have been reachable so far, not only to the current pair. This keeps their listeners alive, because a listener exits after some time without a connection and may wait a long time for its turn.
    */
   private void callAll(PreflightMember from, PreflightMember to, Observer observer)
       throws InterruptedException {
@@ -159,8 +170,9 @@ public final class Mesh {
   }
 
   /**
-   * The reason why a host answers but has no listener with this token, for the user; empty if the
-   * host does not answer, null if it has a listener.
+   * Checks whether a member runs a listener with this token.
+   *
+   * @return null if it does, an empty string if the host does not respond, or a message for the user if the host responds but has no such listener
    */
   private @Nullable String absence(PreflightMember member) throws InterruptedException {
     try {
@@ -176,7 +188,9 @@ public final class Mesh {
     }
   }
 
-  /** Ends the probe under way. Any thread may call it. */
+  /**
+   * Stops the probe that is in progress. May be called from any thread.
+   */
   public void stop() {
     AuthenticatedConnection conversation = current;
     if (conversation != null) {
@@ -216,7 +230,9 @@ public final class Mesh {
     }
   }
 
-  /** Messages are records without names, so only the same version understands them. */
+  /**
+   * Checks that the listener runs the same version. Messages contain no field names, so only the same version can decode them.
+   */
   private void sameVersion(AuthenticatedConnection conversation)
       throws IOException, PreflightException {
     String theirs =

@@ -9,13 +9,15 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Answers raw messages. A message is the length of its content (int), its number (long), the CRC32C
- * of its content (int), and the content. An answer has {@link #ANSWER_BYTES} bytes: the number
- * (long), 1 if the content was what was sent or else 0 (int), and zeros.
+ * Responds to raw test messages over TCP.
+ *
+ * <p>A message consists of the content length (int), the sequence number (long), the CRC32C of the content (int), and the content. A response has {@link #ANSWER_BYTES} bytes. It consists of the sequence number (long), 1 if the checksum matched or 0 if not (int), and zero padding.
  */
 final class MessageEcho {
 
-  /** About the length of raft's own answer to a heartbeat. */
+  /**
+   * The size of a response, which is about the size of a Raft heartbeat response.
+   */
   static final int ANSWER_BYTES = 100;
 
   static final int HEAD_BYTES = 16;
@@ -25,7 +27,9 @@ final class MessageEcho {
 
   private MessageEcho() {}
 
-  /** Answers until the other side hangs up. */
+  /**
+   * Responds to messages until the remote side disconnects.
+   */
   static void serve(AuthenticatedConnection conversation) throws IOException {
     conversation.socket().setSoTimeout(SILENCE_MILLIS);
     DataInputStream in =
@@ -48,7 +52,7 @@ final class MessageEcho {
         conversation.out().write(answer);
       }
     } catch (EOFException hungUp) {
-      // The usual end.
+      // The remote side closed the connection, which is the normal way to finish.
     }
   }
 }

@@ -16,8 +16,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
- * Sends messages over one TCP connection on an open-loop schedule, and records when each is
- * answered. One thread sends, one receives.
+ * Sends messages over one TCP connection on a fixed schedule, without waiting for responses, and records when each response arrives. One thread sends and another receives.
  */
 final class MessageStream implements AutoCloseable {
 
@@ -35,13 +34,13 @@ final class MessageStream implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * Starts.
+   * Starts the sender and receiver threads.
    *
-   * @param conversation one on which an echo is ready
-   * @param messages how many
-   * @param intervalNanos time between two of them
-   * @param sizes length of the content of each, by its number
-   * @param startTick when the stream begins; the first message is due an interval later
+   * @param conversation a connection whose remote side is ready to echo messages
+   * @param messages the number of messages to send
+   * @param intervalNanos the time between two messages
+   * @param sizes returns the content length in bytes for a sequence number
+   * @param startTick the start of the stream on the monotonic clock. The first message is due one interval later.
    */
   MessageStream(
       AuthenticatedConnection conversation,
@@ -118,12 +117,16 @@ final class MessageStream implements AutoCloseable {
     }
   }
 
-  /** Whether all messages are answered, or none will be any more. */
+  /**
+   * Returns whether all responses have arrived or the connection has failed.
+   */
   boolean done() {
     return open.get() == 0 || !failure.isEmpty();
   }
 
-  /** Ends the stream and returns its record. */
+  /**
+   * Stops the stream and returns its trace.
+   */
   StreamTrace end() throws InterruptedException {
     long end = clock.nanoTime() - startTick;
     close();

@@ -18,15 +18,16 @@ import java.nio.channels.Selector;
 import java.util.function.Supplier;
 
 /**
- * Finds the path MTU in each direction, by datagrams that must not be fragmented. The interface's
- * MTU is tried first, then sizes between, halving.
+ * Finds the path MTU in each direction by sending datagrams that must not be fragmented. It tries the interface MTU first, and then does a binary search over smaller sizes.
  */
 final class MtuSearch implements AutoCloseable {
 
   private static final int IPV4_HEADERS = 28;
   private static final int IPV6_HEADERS = 48;
 
-  /** Every host has to take packets of this size (RFC 791), and few paths are narrower. */
+  /**
+   * The smallest packet size to try, in bytes. Every host must accept this size (RFC 791), and few paths have a lower MTU.
+   */
   private static final int SMALLEST = 576;
 
   private static final int TRIES = 3;
@@ -70,20 +71,24 @@ final class MtuSearch implements AutoCloseable {
     nearMtu = SessionHandler.mtu(((InetSocketAddress) channel.getLocalAddress()).getAddress());
   }
 
-  /** Whether a size passes. */
+  /**
+   * Tests whether a datagram of a given payload size gets through.
+   */
   private interface Try {
     boolean passes(int payload) throws IOException;
   }
 
-  /** The direction to the other side. */
+  /**
+   * Returns the path MTU from this host to the remote host.
+   */
   PathMtu up() throws IOException {
     return search(nearMtu, this::fits);
   }
 
   /**
-   * The opposite direction. Call it after {@link #up}.
+   * Returns the path MTU from the remote host to this host. Call it after {@link #up}.
    *
-   * @param farMtu MTU of the other side's interface
+   * @param farMtu the MTU of the remote host's interface
    */
   PathMtu down(int farMtu) throws IOException {
     return search(farMtu, this::sampled);
@@ -110,7 +115,7 @@ final class MtuSearch implements AutoCloseable {
           high = middle;
         }
       }
-      // Loss or an outage may have looked like a size that does not pass: try again.
+      // Packet loss or an outage can make a size look too large, so try that size again.
       if (!anyPasses(one, high - headers)) {
         break;
       }
@@ -123,7 +128,9 @@ final class MtuSearch implements AutoCloseable {
     return new PathMtu(interfaceMtu, low, reported ? PathMtu.Kind.REPORTED : PathMtu.Kind.SILENT);
   }
 
-  /** Whether a size that did not pass does so when it is tried more often. */
+  /**
+   * Retries a size that failed and returns whether any retry gets through.
+   */
   private static boolean anyPasses(Try one, int payload) throws IOException {
     boolean passes = false;
     for (int i = 0; i < TRIES_AGAIN && !passes; i++) {
@@ -133,8 +140,7 @@ final class MtuSearch implements AutoCloseable {
   }
 
   /**
-   * Whether a size passes twice. Some paths carry one packet, and reject the next one, as a router
-   * has reported the MTU meanwhile.
+   * Returns whether a size gets through twice in a row. On some paths the first packet gets through and the next is rejected, because a router has reported the MTU in between.
    */
   private static boolean again(Try one, int payload) throws IOException {
     boolean passes = true;
@@ -163,7 +169,7 @@ final class MtuSearch implements AutoCloseable {
       try {
         channel.write(request.get());
       } catch (IOException unsent) {
-        // Only a large request can be too large for this host.
+        // The local host can reject a datagram as too large only in the outbound search.
         refused |= wanted == Kind.FITS;
         continue;
       }
@@ -174,7 +180,9 @@ final class MtuSearch implements AutoCloseable {
     return false;
   }
 
-  /** Waits for the answer to the latest datagram. */
+  /**
+   * Waits for the response to the latest datagram and returns whether it confirms the size.
+   */
   private boolean answered(Kind wanted, int payload, long start) throws IOException {
     while (true) {
       long left = waitNanos - (clock.nanoTime() - start);
@@ -193,7 +201,7 @@ final class MtuSearch implements AutoCloseable {
           continue;
         }
       } catch (IOException reported) {
-        // A router reported the datagram as too large, or the other host rejects datagrams.
+        // A router reported that the datagram is too large, or the remote host rejects datagrams.
         refused = true;
         continue;
       }

@@ -12,19 +12,19 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a host name, with a timeout.
+ * The result of resolving a host name with a timeout.
  *
- * @param address the address, null if none
- * @param lookup how long it took
+ * @param address the resolved address, or null if the lookup failed
+ * @param lookup how long the lookups took, and the error if there was one
  */
 record NameLookup(@Nullable InetAddress address, Lookup lookup) {
 
   private static final long TIMEOUT_SECONDS = 6;
 
   /**
-   * Resolves a host.
+   * Resolves a host name or address. Each lookup times out after 6s.
    *
-   * @param backwards whether to look up the names of its address, too
+   * @param backwards whether to also do a reverse lookup of the address
    */
   static NameLookup of(String host, NanoClock clock, boolean backwards)
       throws InterruptedException {
@@ -66,7 +66,9 @@ record NameLookup(@Nullable InetAddress address, Lookup lookup) {
     return new NameLookup(address, new Lookup(literal ? "" : host, forward, reverse, ""));
   }
 
-  /** Whether it is an address already. */
+  /**
+   * Returns whether the host is a literal IP address.
+   */
   private static boolean literal(String host) {
     return host.contains(":") || host.matches("[0-9.]+");
   }

@@ -25,24 +25,30 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one address of another member. The caller calls {@link #reach}, {@link #widths}, {@link
- * #begin}, {@link #end} and {@link #bulk} in this order; the first that fails ends it, and {@link
- * #record} has the reason.
+ * Probes one address of another member. Call {@link #reach}, {@link #widths}, {@link #begin}, {@link #end} and {@link #bulk} in this order. If a step fails, the remaining steps are skipped, and the result of {@link #record} contains the reason.
  */
 final class PathProbe implements AutoCloseable {
 
   private static final int ANSWER_MILLIS = 20_000;
 
-  /** etcd's largest request (embed/config.go, DefaultMaxRequestBytes). */
+  /**
+   * etcd's default maximum request size, 1.5 MiB (embed/config.go, DefaultMaxRequestBytes).
+   */
   private static final long REQUEST_BYTES = 3 << 19;
 
-  /** etcd's timeout for a silent peer (rafthttp/transport.go, ConnReadTimeout). */
+  /**
+   * etcd's read timeout for peer connections (rafthttp/transport.go, ConnReadTimeout).
+   */
   private static final Duration REQUEST_WITHIN = Duration.ofSeconds(5);
 
-  /** Longest MTU search, on a slow path. */
+  /**
+   * The time allowed for an MTU search. It is long enough for a slow network path.
+   */
   private static final long SEARCH_NANOS = Duration.ofMinutes(3).toNanos();
 
-  /** Appends come twice as often as heartbeats. */
+  /**
+   * The number of simulated Raft append messages per heartbeat.
+   */
   private static final int APPENDS = 2;
 
   private static final int HEARTBEAT_BYTES = 100 - MessageEcho.HEAD_BYTES;
@@ -85,7 +91,9 @@ final class PathProbe implements AutoCloseable {
     startEpochMillis = time.millis();
   }
 
-  /** The given name or address. */
+  /**
+   * Returns the target's host name or address, as it was given.
+   */
   String host() {
     return host;
   }
@@ -120,7 +128,9 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  /** Finds the path MTU and sends a request of etcd's largest size, in each direction. */
+  /**
+   * Finds the path MTU and transfers a request of etcd's maximum size, in each direction.
+   */
   void widths() {
     attempt((conversation, to) -> {
       Message.SessionOpened watching =
@@ -138,9 +148,9 @@ final class PathProbe implements AutoCloseable {
   }
 
   /**
-   * Opens all streams. Messages over TCP begin at once; datagrams are sent by the caller.
+   * Opens all streams. The TCP streams start sending immediately, while the caller sends the datagrams.
    *
-   * @param count how many datagrams are planned
+   * @param count the number of datagrams that will be sent
    */
   void begin(int count) {
     attempt((conversation, to) -> {
@@ -168,7 +178,9 @@ final class PathProbe implements AutoCloseable {
     });
   }
 
-  /** 1 byte to 16 KiB, as many small as large ones. The same in each run. */
+  /**
+   * Returns the size of append message {@code k}, from 1 byte to 16 KiB. The sizes are evenly distributed on a log scale and are the same in every run.
+   */
   private static int appendBytes(int k) {
     return (int) Math.pow(2, new SplittableRandom(k).nextDouble() * MOST_DOUBLINGS);
   }
@@ -185,17 +197,23 @@ final class PathProbe implements AutoCloseable {
     }
   }
 
-  /** The stream of datagrams, or null if it could not be opened. */
+  /**
+   * Returns the datagram stream, or null if it could not be opened.
+   */
   @Nullable DatagramStream datagrams() {
     return datagrams;
   }
 
-  /** Whether all messages over TCP are answered. */
+  /**
+   * Returns whether each TCP stream has received all its responses or has failed.
+   */
   boolean answered() {
     return (heartbeats == null || heartbeats.done()) && (appends == null || appends.done());
   }
 
-  /** Ends all streams and collects their records. */
+  /**
+   * Stops all streams and collects their records.
+   */
   void end() throws InterruptedException, IOException {
     if (heartbeats != null) {
       beats = heartbeats.end();
@@ -215,7 +233,7 @@ final class PathProbe implements AutoCloseable {
       far = seen.host();
     });
     if (beats.due().size() > 0) {
-      // If the other side's records are lost, the local ones are still useful.
+      // The local records are still useful even if the remote records are lost.
       notesLost = failure;
       failure = "";
     }
@@ -231,7 +249,8 @@ final class PathProbe implements AutoCloseable {
     }
     attempt((conversation, to) -> {
       Duration within = Duration.ofNanos(plan.bulkNanos()).plusSeconds(10);
-      // Where a large request is stuck, bulk data would be too.
+      // Skip a direction in which the large request got stuck, because bulk data would get stuck
+      // too.
       bulkUp =
           requestUp.complete() ? up(to, Long.MAX_VALUE, plan.bulkNanos(), within) : Transfer.NONE;
       bulkDown =
@@ -284,7 +303,7 @@ final class PathProbe implements AutoCloseable {
   }
 
   /**
-   * The record of the path.
+   * Returns everything that was measured on this path.
    *
    * @param near this host's load during the probe
    */
@@ -305,7 +324,9 @@ final class PathProbe implements AutoCloseable {
         notesLost);
   }
 
-  /** Cancels the probe. Any thread may call it. */
+  /**
+   * Cancels the probe. May be called from any thread.
+   */
   void breakOff() {
     calls.close();
   }

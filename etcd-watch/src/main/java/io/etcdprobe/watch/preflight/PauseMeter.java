@@ -4,8 +4,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.timing.NanoClock;
 
 /**
- * Measures pauses of this process while a path is probed: the wake-up delays of a thread that
- * sleeps 20 ms at a time.
+ * Measures pauses of this process while a path is probed. It records the wake-up delays of a thread that sleeps for 20ms at a time.
  */
 final class PauseMeter implements AutoCloseable {
 
@@ -31,16 +30,20 @@ final class PauseMeter implements AutoCloseable {
         longest = Math.max(longest, nanos);
       }
     } catch (InterruptedException ended) {
-      // Closing.
+      // The interrupt comes from close(), so the thread exits.
     }
   }
 
-  /** The longest pause so far, nanoseconds. */
+  /**
+   * Returns the longest pause so far, in nanoseconds.
+   */
   long longestNanos() {
     return longest;
   }
 
-  /** The 99th percentile of the wake-up delays so far, nanoseconds. */
+  /**
+   * Returns the 99th percentile of the wake-up delays so far, in nanoseconds.
+   */
   long lateP99Nanos() {
     late.takeInterval();
     return late.total().getValueAtPercentile(99);

@@ -30,11 +30,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Runs on a future member: listens on etcd's ports, answers probers with the token, and probes
- * others on request.
+ * Listens on etcd's ports on a future member. It responds to probers that have the token, and probes other members on request.
  *
- * <p>Callers without the token get no answer and are only counted. Connections, sessions, rates and
- * sizes are bounded. Any thread may call its methods.
+ * <p>Clients without the token get no response and are only counted. Connections, sessions, rates and sizes are limited. This class is thread-safe.
  */
 public final class PreflightListener implements AutoCloseable {
 
@@ -45,11 +43,11 @@ public final class PreflightListener implements AutoCloseable {
   private static final long PROVE_NANOS = Duration.ofSeconds(5).toNanos();
 
   /**
-   * Options of a listener.
+   * The settings of a listener.
    *
-   * @param addresses where to listen; a wildcard address stands for all of the host's
+   * @param addresses the addresses to listen on. A wildcard address means all addresses of the host.
    * @param token the secret that all members share
-   * @param version of the program, sent to callers
+   * @param version the version of this program, which is sent to clients
    */
   public record Options(List<InetSocketAddress> addresses, Token token, String version) {}
 
@@ -80,11 +78,10 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Binds all addresses, for TCP and for UDP, and begins to answer.
+   * Binds all addresses for TCP and UDP and starts serving.
    *
-   * @param log receives a line for each caller with the token and for each probe
-   * @throws PreflightException with a line for the user, if an address cannot be taken; then none
-   *     is kept
+   * @param log receives one line for each authenticated client and for each probe
+   * @throws PreflightException with a message for the user if an address cannot be bound. In that case, all addresses are released.
    */
   public static PreflightListener open(
       Options options, Consumer<String> log, NanoClock clock, InstantSource time)
@@ -126,7 +123,7 @@ public final class PreflightListener implements AutoCloseable {
         if (!address.getAddress().isAnyLocalAddress() || inUse(refused)) {
           throw refused;
         }
-        // For example an IPv6 address that the kernel is still checking for duplicates.
+        // This happens, for example, while the kernel checks an IPv6 address for duplicates.
         log.accept(own.getHostAddress() + " cannot receive UDP: " + refused.getMessage());
       }
     }
@@ -145,7 +142,9 @@ public final class PreflightListener implements AutoCloseable {
     return String.valueOf(refused.getMessage()).contains("in use");
   }
 
-  /** The host's addresses covered by a wildcard, without link-local ones. */
+  /**
+   * Expands a wildcard address to the host's addresses, except link-local ones. Any other address is returned unchanged.
+   */
   private static List<InetAddress> addresses(InetAddress address) throws IOException {
     if (!address.isAnyLocalAddress()) {
       return List.of(address);
@@ -162,15 +161,14 @@ public final class PreflightListener implements AutoCloseable {
       try {
         welcome(server.accept());
       } catch (IOException | OutOfMemoryError failed) {
-        // The server was closed, this one connection is gone, or there are too many open files.
+        // The server was closed, this connection was lost, or there are too many open files.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
   }
 
   /**
-   * Serves the caller on a platform thread. With a virtual one, each message would wake two or
-   * three threads instead of one.
+   * Serves a client on a platform thread. With a virtual thread, each message would wake two or three threads instead of one.
    */
   private void welcome(Socket socket) {
     connections.add(socket);
@@ -190,8 +188,7 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Adds a caller that has not yet proved its token. If there are too many, the oldest connection
-   * is closed, as callers with the token prove it at once.
+   * Tracks a connection that has not authenticated yet. If there are too many, the oldest is closed, because clients that have the token authenticate immediately.
    */
   private void waits(Socket socket) {
     synchronized (unproved) {
@@ -232,7 +229,7 @@ public final class PreflightListener implements AutoCloseable {
     try (SessionHandler handler = new SessionHandler(conversation, sessions, clock, present)) {
       handler.serve();
     } catch (IOException hungUp) {
-      // The usual end.
+      // The client closed the connection, which is the normal way to finish.
     } finally {
       lastCall = clock.nanoTime();
       conversations.release();
@@ -240,7 +237,7 @@ public final class PreflightListener implements AutoCloseable {
   }
 
   /**
-   * Waits until no caller with the token has come for some time, or until the listener is closed.
+   * Waits until no authenticated client has been connected for the given time, or until the listener is closed.
    */
   public void await(Duration lasting) throws InterruptedException {
     long left = lasting.toNanos();
@@ -255,17 +252,23 @@ public final class PreflightListener implements AutoCloseable {
     log.accept(ended ? "stopped" : "stopped at the end of --duration");
   }
 
-  /** Rejected connections: without the token, cut, too slow, or replayed. */
+  /**
+   * Returns the number of connections that were rejected because they lacked the token, were cut off, were too slow, or were replayed.
+   */
   public long strangers() {
     return strangers.sum();
   }
 
-  /** Datagrams that belong to no session. */
+  /**
+   * Returns the number of received datagrams that belong to no session.
+   */
   public long strayDatagrams() {
     return strayDatagrams.sum();
   }
 
-  /** The bound ports, in the order of the addresses. */
+  /**
+   * Returns the bound ports, in the order of the addresses.
+   */
   public List<Integer> ports() {
     return servers.stream().map(ServerSocket::getLocalPort).toList();
   }
@@ -277,14 +280,14 @@ public final class PreflightListener implements AutoCloseable {
       try {
         server.close();
       } catch (IOException ignored) {
-        // It is gone either way.
+        // The socket is no longer used, so a failure to close it does not matter.
       }
     }
     for (UdpPort port : udpPorts) {
       try {
         port.close();
       } catch (IOException ignored) {
-        // It is gone either way.
+        // The port is no longer used, so a failure to close it does not matter.
       }
     }
     connections.forEach(PreflightListener::close);
@@ -294,7 +297,7 @@ public final class PreflightListener implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException ignored) {
-      // It is gone either way.
+      // The socket is no longer used, so a failure to close it does not matter.
     }
   }
 

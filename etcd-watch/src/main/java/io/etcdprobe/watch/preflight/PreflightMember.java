@@ -7,25 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A future member.
+ * A host that will become an etcd member.
  *
- * @param name its name in the report
- * @param hosts its names or addresses. The first one is used for control; all are probed
+ * @param name the member's name in the report
+ * @param hosts the member's host names or addresses. All are probed, and the first one is also used for the control connection.
  */
 public record PreflightMember(String name, List<String> hosts) {
 
   private static final int MOST_HOSTS = 4;
 
-  /** Prefix of a name of which every address is a member. */
+  /**
+   * The prefix that turns each address of a DNS name into a separate member.
+   */
   private static final String ALL_OF = "dns+";
 
   /**
-   * Reads members: {@code NAME=HOST/HOST,...}. The name may be left out, and so may all hosts but
-   * the first. An IPv6 address may stand in brackets. {@code dns+HOST} is a member for each address
-   * of the host, called by the address; {@code NAME=dns+HOST} calls them {@code NAME-ADDRESS}.
+   * Parses a member list of the form {@code NAME=HOST/HOST,...}. The name and all hosts after the first are optional. An IPv6 address may be enclosed in brackets.
    *
-   * @param names resolves hosts behind {@code dns+} only
-   * @throws PreflightException with a line for the user
+   * <p>{@code dns+HOST} creates one member for each address of the host, named after the address. With {@code NAME=dns+HOST}, these members are named {@code NAME-ADDRESS}.
+   *
+   * @param names used only to resolve hosts that have the {@code dns+} prefix
+   * @throws PreflightException with a message for the user if the list is invalid
    */
   public static List<PreflightMember> parse(String text, NameService names)
       throws PreflightException {

@@ -7,7 +7,9 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections of one probe. Any thread may end them all at once; after that none is opened. */
+/**
+ * Holds the connections of one probe. Any thread may close them all at once, and no new connection can be opened after that.
+ */
 final class ProbeConnections implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 5_000;
@@ -23,7 +25,7 @@ final class ProbeConnections implements AutoCloseable {
   /**
    * Connects to a listener.
    *
-   * @throws PreflightException with the reason why it cannot
+   * @throws PreflightException with the reason if the connection fails
    */
   AuthenticatedConnection call(InetSocketAddress to) throws PreflightException {
     goOn();
@@ -31,9 +33,9 @@ final class ProbeConnections implements AutoCloseable {
   }
 
   /**
-   * Adds a resource that is closed with the connections.
+   * Adds a resource that is closed together with the connections.
    *
-   * @throws PreflightException if they have ended; then it is closed
+   * @throws PreflightException if the connections are already closed. The resource is then closed too.
    */
   <T extends AutoCloseable> T keep(T more) throws PreflightException {
     synchronized (this) {
@@ -57,7 +59,7 @@ final class ProbeConnections implements AutoCloseable {
       try {
         each.close();
       } catch (Exception ignored) {
-        // It is gone either way.
+        // The resource is no longer used, so a failure to close it does not matter.
       }
     }
     opened.clear();

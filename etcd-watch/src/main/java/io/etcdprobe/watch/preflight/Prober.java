@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Probes all addresses of another member in one schedule: their datagrams alternate, so that
- * changes during the probe affect all of them.
+ * Probes all addresses of another member on one schedule. The datagrams to the addresses are interleaved, so that a change during the probe affects all addresses equally.
  */
 final class Prober {
 
-  /** How long to wait for answers after the last message. */
+  /**
+   * The maximum time to wait for responses after the last message is sent.
+   */
   private static final long TAIL_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final long SHORTEST_TAIL_NANOS = Duration.ofMillis(500).toNanos();
@@ -38,11 +39,11 @@ final class Prober {
   }
 
   /**
-   * Probes.
+   * Probes all hosts in the plan and returns one record for each.
    *
-   * @param progress called at least once a second while messages are sent
-   * @throws IOException if the caller has disconnected
-   * @throws InterruptedException if it is to end
+   * @param progress called at least once per second while messages are being sent
+   * @throws IOException if the client that requested the probe has disconnected
+   * @throws InterruptedException if the thread is interrupted
    */
   List<PathRecord> probe(Message.Probe plan, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
@@ -126,7 +127,9 @@ final class Prober {
     }
   }
 
-  /** Waits for answers that are under way. */
+  /**
+   * Waits for responses that are still in flight.
+   */
   private void tail(List<PathProbe> paths, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
     progress.doing("waiting for late responses");

@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends the current step to a caller once a second, also as a sign of life. It has a separate
- * thread, as the prober must not wait for the caller.
+ * Sends the current step to the client once per second, which also serves as a keepalive. It uses its own thread, because the prober must not wait for the client.
  */
 final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
 
@@ -29,7 +28,8 @@ final class ProgressReporter implements SessionHandler.Progress, AutoCloseable {
 
   private void run() {
     try {
-      // An interrupt would close the connection if it came during a send, so none is used.
+      // This thread is never interrupted, because an interrupt during a send would close the
+      // connection.
       LockSupport.parkNanos(INTERVAL.toNanos());
       while (!ended) {
         conversation.send(new Message.Step(text));

@@ -12,18 +12,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the requests of one caller with the token. Used by one thread. */
+/**
+ * Serves the requests of one authenticated client. Only one thread may use an instance.
+ */
 final class SessionHandler implements AutoCloseable {
 
-  /** Sends the current step to a caller; fails if the caller has disconnected. */
+  /**
+   * Sends the current step to the client, and fails if the client has disconnected.
+   */
   interface Progress {
     void doing(String text) throws IOException;
 
-    /** Registers a task for the caller's disconnection. It must not block. */
+    /**
+     * Registers a task that runs when the client disconnects. The task must not block.
+     */
     void onDisconnect(Runnable end);
   }
 
-  /** Longest silence of a caller; longer while datagrams are sent. */
+  /**
+   * The read timeout for the client's next request. It is extended while datagrams are being sent.
+   */
   private static final int SILENCE_MILLIS = 60_000;
 
   private static final long MILLI_NANOS = 1_000_000;
@@ -56,7 +64,9 @@ final class SessionHandler implements AutoCloseable {
     before = HostCounters.read(PROC, clock);
   }
 
-  /** Answers until the caller disconnects. */
+  /**
+   * Responds to requests until the client disconnects.
+   */
   void serve() throws IOException, PreflightException {
     boolean goesOn = true;
     while (goesOn) {
@@ -98,7 +108,9 @@ final class SessionHandler implements AutoCloseable {
     return true;
   }
 
-  /** Probes, and sends the current step to the caller each second. */
+  /**
+   * Runs a probe and sends the current step to the client every second.
+   */
   private Message probe(Message.Probe probe) {
     try (ProgressReporter progress = new ProgressReporter(conversation)) {
       return sessions.probe(conversation, probe, progress);
@@ -138,11 +150,13 @@ final class SessionHandler implements AutoCloseable {
     return HostCounters.read(PROC, clock).since(before, PROC, standstill);
   }
 
-  /** MTU of the interface with an address of this host; Ethernet's if unknown. */
+  /**
+   * Returns the MTU of the local interface that has the given address, or 1500 (Ethernet) if there is no such interface.
+   */
   static int mtu(InetAddress address) throws IOException {
     NetworkInterface found = NetworkInterface.getByInetAddress(address);
     if (found == null && address.isLoopbackAddress()) {
-      // All of 127.0.0.0/8 is on the interface of 127.0.0.1.
+      // All of 127.0.0.0/8 belongs to the same interface as 127.0.0.1.
       found = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress());
     }
     return found == null ? ETHERNET_MTU : found.getMTU();

@@ -15,12 +15,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of a listener, and its permission to probe. Any thread may use it. */
+/**
+ * Manages the UDP sessions of a listener and allows only one probe at a time. This class is thread-safe.
+ */
 final class Sessions {
 
   private static final int MOST_SESSIONS = 64;
 
-  /** In all sessions together: 16 bytes each. */
+  /**
+   * The maximum number of datagrams across all open sessions. Each needs 16 bytes of memory.
+   */
   private static final int MOST_DATAGRAMS = 1_000_000;
 
   private static final int HAND_OVER_SECONDS = 20;
@@ -46,12 +50,16 @@ final class Sessions {
     return conversation.socket().getInetAddress().getHostAddress();
   }
 
-  /** An open session; null if there is none. */
+  /**
+   * Returns the open session with the given number, or null if there is none.
+   */
   @Nullable UdpSession find(long number) {
     return open.get(number);
   }
 
-  /** Opens a session; null if there are too many. */
+  /**
+   * Opens a session. Returns null if the limit on sessions or datagrams is reached.
+   */
   @Nullable UdpSession open(AuthenticatedConnection conversation, int datagrams) {
     if (!openSessions.tryAcquire()) {
       return null;
@@ -76,7 +84,9 @@ final class Sessions {
     }
   }
 
-  /** Probes for a caller, one at a time. */
+  /**
+   * Runs a probe for a client. Only one probe runs at a time, so the request is refused if another probe does not finish within 20s.
+   */
   Message probe(
       AuthenticatedConnection conversation, Message.Probe what, SessionHandler.Progress progress) {
     String refusal = refusal(what);
@@ -84,7 +94,7 @@ final class Sessions {
       return new Message.Refused(refusal);
     }
     try {
-      // A probe ends soon after its caller disconnected.
+      // Wait briefly, because the previous probe stops soon after its client disconnects.
       if (!probing.tryAcquire(HAND_OVER_SECONDS, TimeUnit.SECONDS)) {
         return new Message.Refused("is busy with another run. Try again when it has finished");
       }
@@ -101,7 +111,9 @@ final class Sessions {
     }
   }
 
-  /** Why a probe would burden the network too much, or null. */
+  /**
+   * Returns the reason to refuse a probe that is invalid or would put too much load on the network, or null if the probe is allowed.
+   */
   private static @Nullable String refusal(Message.Probe what) {
     if (what.hosts().isEmpty() || what.hosts().size() > 4 || what.ports().size() > 8) {
       return "probes 1 to 4 addresses and at most 8 ports";

@@ -15,8 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Receives datagrams at one address for their sessions. The address is never the wildcard, as an
- * answer has to leave from the address of the request.
+ * Receives datagrams on one address and passes them to their sessions. The address is never the wildcard, because a response must be sent from the address that received the request.
  */
 final class UdpPort implements AutoCloseable {
 
@@ -26,6 +25,8 @@ final class UdpPort implements AutoCloseable {
   private final LongAdder strangers;
 
   /**
+   * Binds the address and starts the receiver thread.
+   *
    * @param strangers counts datagrams that belong to no session
    * @throws IOException if the address cannot be bound
    */
@@ -70,7 +71,7 @@ final class UdpPort implements AutoCloseable {
       } catch (ClosedChannelException closed) {
         return;
       } catch (IOException unsent) {
-        // The answer is lost, as it would be on the path.
+        // The response could not be sent. The prober sees this as packet loss.
       }
     }
   }

@@ -16,8 +16,7 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives one prober's datagrams and answers them. No answer is longer than its request until the
- * sender has returned a cookie sent to its address.
+ * Receives the datagrams of one prober and responds to them. A response is never larger than its request until the sender has proved its address by returning a cookie that was sent there.
  */
 final class UdpSession {
 
@@ -38,9 +37,11 @@ final class UdpSession {
   private long cookie;
 
   /**
-   * @param number strangers cannot guess it
-   * @param secret makes cookies
-   * @param datagrams how many belong to the stream
+   * Creates a session.
+   *
+   * @param number the session ID, which outsiders must not be able to guess
+   * @param secret the secret from which cookies are derived
+   * @param datagrams the number of datagrams in the stream
    */
   UdpSession(
       long number,
@@ -55,7 +56,7 @@ final class UdpSession {
     this.clock = clock;
     taken = new long[datagrams];
     answered = new long[datagrams];
-    // Tick 0 is "never", so ticks begin at 1.
+    // A recorded time of 0 means "never", so start 1ns earlier to keep all times positive.
     startTick = clock.nanoTime() - 1;
     startEpochNanos = EpochNanos.of(time.instant());
   }
@@ -64,16 +65,18 @@ final class UdpSession {
     return number;
   }
 
-  /** How many datagrams belong to the stream. */
+  /**
+   * Returns the number of datagrams in the stream.
+   */
   int datagrams() {
     return taken.length;
   }
 
   /**
-   * Receives a datagram and answers it.
+   * Handles a received datagram and responds to it.
    *
-   * @param tick when it arrived
-   * @return whether it belongs to this session
+   * @param tick the arrival time on the monotonic clock
+   * @return whether the datagram belongs to this session
    */
   synchronized boolean take(
       ByteBuffer bytes, SocketAddress from, long tick, DatagramChannel channel) throws IOException {
@@ -86,7 +89,7 @@ final class UdpSession {
       cookie = mixed(secret ^ mixed(from.hashCode()));
     }
     if (datagram.kind() != Kind.STREAM && datagram.number() <= lastSize) {
-      // A replay. Only a new request gets an answer, which may be larger.
+      // Ignore a replayed request, because the response may be larger than the request.
       return true;
     }
     switch (datagram.kind()) {
@@ -100,7 +103,7 @@ final class UdpSession {
       }
       case WANT -> want(datagram, from, channel);
       default -> {
-        // Ours to send, not to take.
+        // The other kinds are responses, which this side only sends. Ignore them.
       }
     }
     return true;
@@ -143,7 +146,9 @@ final class UdpSession {
     }
   }
 
-  /** The record so far; the caller adds the host's load. */
+  /**
+   * Returns the records of the session so far, together with the given host load.
+   */
   synchronized Message.SessionRecord seen(HostLoad host) {
     return new Message.SessionRecord(
         startEpochNanos,
@@ -155,7 +160,9 @@ final class UdpSession {
         host);
   }
 
-  /** Spreads a number over all bits (SplitMix64, Steele, Lea and Flood, 2014). */
+  /**
+   * Hashes a value so that it affects all bits of the result (SplitMix64; Steele, Lea and Flood, 2014).
+   */
   private static long mixed(long value) {
     long z = value + 0x9e3779b97f4a7c15L;
     z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;

@@ -2,7 +2,9 @@ package io.etcdprobe.watch.preflight;
 
 import java.time.Duration;
 
-/** Runs a task after a timeout unless closed before. */
+/**
+ * Runs a task after a timeout, unless this object is closed first.
+ */
 final class WaitLimit implements AutoCloseable {
 
   private final Thread thread;
@@ -15,7 +17,7 @@ final class WaitLimit implements AutoCloseable {
                 Thread.sleep(within);
                 blow.run();
               } catch (InterruptedException inTime) {
-                // Nothing to do.
+                // close() was called before the timeout, so the task does not run.
               }
             });
   }

@@ -1,12 +1,11 @@
 /**
  * Probes the network paths between future members, before etcd is installed.
  *
- * <p>A {@link io.etcdprobe.watch.preflight.PreflightListener} runs on each future member. It
- * listens on etcd's ports, answers callers with the token, and probes others on request. A {@link
- * io.etcdprobe.watch.preflight.Mesh} makes each listener probe each other one, one pair at a time.
+ * <p>A {@link io.etcdprobe.watch.preflight.PreflightListener} runs on each future member. It listens on etcd's ports, responds to clients that have the token, and probes other members on request. A {@link io.etcdprobe.watch.preflight.Mesh} makes each listener probe every other listener, one pair at a time.
  *
  * {@snippet :
- * try (Listener listener = Listener.open(options, System.err::println)) {
+ * try (PreflightListener listener =
+ *     PreflightListener.open(options, System.err::println, System::nanoTime, Clock.systemUTC())) {
  *   listener.await(Duration.ofMinutes(15));
  * }
  * }

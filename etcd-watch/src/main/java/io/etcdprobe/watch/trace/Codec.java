@@ -13,19 +13,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a value as JSON that holds only its differences from the previous value, and reads it
- * back. Numbers are written as the amount by which they changed. {@code docs/development/traces.md}
- * has the format.
+ * Writes a value as JSON that contains only the differences from the previous value, and reads it back. Numbers are written as deltas. The format is described in {@code docs/development/traces.md}.
  */
 interface Codec {
 
-  /** Writes the differences. Without a previous value, writes everything. */
+  /**
+   * Writes the differences from the previous value, or the whole value if {@code previous} is null.
+   */
   void write(JsonGenerator out, @Nullable Object previous, Object value) throws IOException;
 
   /** Reads the value that starts at the current token. */
   Object read(JsonParser in, @Nullable Object previous) throws IOException;
 
-  /** Returns the value of a field that was added after a trace was recorded. */
+  /**
+   * Returns the default for a field that the trace lacks, such as a field that was added after the trace was recorded.
+   */
   default @Nullable Object missing() {
     return null;
   }
@@ -46,10 +48,10 @@ interface Codec {
   }
 
   /**
-   * Returns the codec of a type.
+   * Returns the codec for a type.
    *
-   * @param nanos whether its longs are nanoseconds, which are rounded down to microseconds
-   * @throws IllegalArgumentException if a trace cannot hold the type
+   * @param nanos whether the long values are nanoseconds, which are rounded down to microseconds
+   * @throws IllegalArgumentException if the type cannot be stored in a trace
    */
   static Codec of(Type type, boolean nanos) {
     if (type instanceof ParameterizedType generic) {
@@ -68,7 +70,9 @@ interface Codec {
     throw new IllegalArgumentException("a trace cannot hold a " + type);
   }
 
-  /** Fails unless the parser is at this token. */
+  /**
+   * Throws a parse error unless the parser is at the given token.
+   */
   static void expect(JsonParser in, JsonToken token) throws IOException {
     if (!in.hasToken(token)) {
       throw new JsonParseException(in, "expected " + token + ", found " + in.currentToken());

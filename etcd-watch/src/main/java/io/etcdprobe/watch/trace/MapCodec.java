@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a map as an object with the entries that changed. A removed entry is null. */
+/**
+ * Writes a map as an object that contains only the changed entries. A removed entry is written as null.
+ */
 record MapCodec(Codec element) implements Codec {
 
   @Override

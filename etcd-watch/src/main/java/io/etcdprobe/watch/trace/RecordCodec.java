@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a record as an object with the components that changed. */
+/**
+ * Writes a record as an object that contains only the changed components.
+ */
 final class RecordCodec implements Codec {
 
   private record Component(String key, Method accessor, Codec codec) {
@@ -98,7 +100,9 @@ final class RecordCodec implements Codec {
     }
   }
 
-  /** The trace has a field or an enum constant that this version does not know. */
+  /**
+   * Thrown when a trace has a field or enum constant that this version does not know.
+   */
   static final class UnknownNameException extends IOException {
     private static final long serialVersionUID = 1;
 

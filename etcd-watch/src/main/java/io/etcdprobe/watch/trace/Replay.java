@@ -10,15 +10,16 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the rules over a trace, with the clock readings that it recorded. Not thread-safe. */
+/**
+ * Runs the rules over a trace, using the times recorded in the trace. This class is not thread-safe.
+ */
 public final class Replay implements AutoCloseable {
 
   /**
-   * One evaluation of a trace.
+   * One replayed evaluation of a trace.
    *
-   * @param elapsedNanos the time since the first evaluation
-   * @param report without key names, host processes and {@code can-stop} checks, which a trace
-   *     lacks
+   * @param elapsedNanos the time since the first evaluation, in nanoseconds
+   * @param report the report for this evaluation. It has no key names, host processes or {@code can-stop} checks, because a trace does not record them.
    */
   public record Step(long elapsedNanos, Evaluation evaluation, WatchReport report) {}
 
@@ -29,13 +30,15 @@ public final class Replay implements AutoCloseable {
   /**
    * Opens a trace.
    *
-   * @throws IOException if the file is unreadable, not a trace or too new, with a line for the user
+   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or has a newer format
    */
   public Replay(Path file) throws IOException {
     this(TraceReader.open(file));
   }
 
-  /** Replays an open trace, and closes it when this is closed. */
+  /**
+   * Replays an open trace. Closing the replay also closes the trace.
+   */
   public Replay(TraceReader trace) {
     this.trace = trace;
   }
@@ -43,7 +46,7 @@ public final class Replay implements AutoCloseable {
   /**
    * Returns the next evaluation, or null after the last one.
    *
-   * @throws IOException if the rest cannot be read, with a line for the user
+   * @throws IOException with a message for the user if the rest of the trace cannot be read
    */
   public @Nullable Step next() throws IOException {
     WatchReadings readings = trace.next();
@@ -59,7 +62,8 @@ public final class Replay implements AutoCloseable {
           evaluation,
           ClusterReport.of(readings, evaluation, evaluation.findings(), null));
     } catch (RuntimeException rejected) {
-      // The rules expect values that the samplers can produce. An edited trace may have others.
+      // The rules only expect values that the samplers can produce, but an edited trace may contain
+      // others.
       throw trace.impossibleValue(rejected);
     }
   }

@@ -8,13 +8,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Turns readings into the lines of one trace file. */
+/**
+ * Encodes readings as the lines of one trace file.
+ */
 final class TraceEncoder {
 
-  /** The first line of a trace, without its version. */
+  /**
+   * The start of a trace's first line. The format version follows it.
+   */
   static final String MAGIC = "etcd-probe trace ";
 
-  /** Increase it when the same text would mean something else. New fields do not need that. */
+  /**
+   * The format version. Increase it when existing trace text would change its meaning, but not when you only add fields.
+   */
   static final int VERSION = 1;
 
   static final JsonFactory JSON = new JsonFactory();
@@ -22,7 +28,9 @@ final class TraceEncoder {
 
   private @Nullable WatchReadings previous;
 
-  /** Returns the next line with its line feed, in UTF-8. The first call also returns the header. */
+  /**
+   * Returns the next line in UTF-8, including the line feed. The first call puts the header before the line.
+   */
   byte[] encode(WatchReadings readings) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     if (previous == null) {

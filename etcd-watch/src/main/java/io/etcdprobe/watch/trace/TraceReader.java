@@ -27,15 +27,17 @@ public final class TraceReader implements AutoCloseable {
   }
 
   /**
-   * Opens a trace.
+   * Opens a trace file.
    *
-   * @throws IOException if the file is unreadable, not a trace or too new, with a line for the user
+   * @throws IOException with a message for the user if the file is unreadable, is not a trace, or has a newer format
    */
   public static TraceReader open(Path file) throws IOException {
     return open(file.toString(), () -> Files.newInputStream(file));
   }
 
-  /** Opens the bytes of a trace. */
+  /**
+   * Supplies the bytes of a trace.
+   */
   @FunctionalInterface
   public interface Source {
 
@@ -44,10 +46,10 @@ public final class TraceReader implements AutoCloseable {
   }
 
   /**
-   * Opens a trace that need not be a file.
+   * Opens a trace from any source of bytes.
    *
-   * @param file its name in error messages
-   * @throws IOException as {@link #open(Path)} does
+   * @param file the name of the trace in error messages
+   * @throws IOException in the same cases as {@link #open(Path)}
    */
   public static TraceReader open(String file, Source source) throws IOException {
     InputStream raw = InputStream.nullInputStream();
@@ -85,7 +87,7 @@ public final class TraceReader implements AutoCloseable {
   /**
    * Returns the inputs of the next evaluation, or null after the last one.
    *
-   * @throws IOException if the rest cannot be read, with a line for the user
+   * @throws IOException with a message for the user if the rest of the trace cannot be read
    */
   public @Nullable WatchReadings next() throws IOException {
     try {
@@ -106,12 +108,14 @@ public final class TraceReader implements AutoCloseable {
                   file, evaluations + 2, OneLine.brief(String.valueOf(unknown.getMessage()))),
           unknown);
     } catch (IOException | RuntimeException damaged) {
-      // A runtime exception is an index out of range or a value that a record rejects.
+      // A RuntimeException here means that an index is out of range or a record rejected a value.
       throw unusable("is truncated or damaged", evaluations, damaged);
     }
   }
 
-  /** Returns the error for a line that was read last, but whose values cannot be evaluated. */
+  /**
+   * Returns the exception to throw when the last line was parsed but its values cannot be evaluated.
+   */
   IOException impossibleValue(RuntimeException cause) {
     return unusable("has an impossible value", evaluations - 1, cause);
   }

@@ -22,20 +22,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Records readings in a file. A thread of its own writes, so a hanging disk never delays the watch.
- * After a write error the trace stops and the watch goes on.
+ * Records readings in a trace file. A dedicated thread does the writing, so a hanging disk never delays the watch. After a write error, tracing stops and the watch continues.
  *
- * <p>A full file, or the trace of an earlier run, is renamed to FILE.1. Each file can be replayed
- * on its own. A file that is not a trace is never replaced.
+ * <p>A file that reaches the size limit, or the trace of an earlier run, is renamed to FILE.1. Each file can be replayed on its own. A file that is not a trace is never replaced.
  */
 public final class TraceWriter implements AutoCloseable {
 
-  /** The size at which a new file begins. */
+  /**
+   * The file size at which the trace is rotated.
+   */
   private static final long FILE_BYTES = 32_000_000;
 
   /**
-   * Evaluations that wait for the disk. Further ones are skipped, which loses little, because each
-   * holds the readings of the last minute.
+   * The maximum number of evaluations waiting to be written. Any more are dropped, which loses little, because each evaluation holds the readings of the last minute.
    */
   private static final int QUEUED = 120;
 
@@ -69,10 +68,10 @@ public final class TraceWriter implements AutoCloseable {
   }
 
   /**
-   * Starts a trace.
+   * Starts writing a trace.
    *
-   * @param notices receives one message if the trace stops
-   * @throws IOException if the file cannot be created, with a message for the user
+   * @param notices receives one message if tracing stops because of an error
+   * @throws IOException with a message for the user if the file cannot be created
    */
   public static TraceWriter open(Path file, Consumer<String> notices) throws IOException {
     try {
@@ -104,7 +103,9 @@ public final class TraceWriter implements AutoCloseable {
     }
   }
 
-  /** Appends a line. Removes a partly written one, so that the trace can still be replayed. */
+  /**
+   * Appends a line. If the write fails, the partial line is removed so that the trace can still be replayed.
+   */
   private void append(ByteBuffer line) throws IOException {
     long complete = channel.position();
     try {
@@ -142,7 +143,9 @@ public final class TraceWriter implements AutoCloseable {
     }
   }
 
-  /** Locks a file until the channel is closed, so that no other process replaces it meanwhile. */
+  /**
+   * Locks a file until the channel is closed, so that no other etcd-probe process replaces it.
+   */
   private static FileChannel locked(FileChannel channel) throws IOException {
     if (channel.tryLock() == null) {
       throw new IOException("another etcd-probe is writing it. Choose another name");
@@ -151,9 +154,9 @@ public final class TraceWriter implements AutoCloseable {
   }
 
   /**
-   * Returns true for a trace, and false for a missing or empty file.
+   * Returns true if the file is a trace, and false if it is missing or empty.
    *
-   * @throws IOException for anything else
+   * @throws IOException if it is any other file
    */
   private static boolean holdsTrace(Path file) throws IOException {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -185,11 +188,13 @@ public final class TraceWriter implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException ignored) {
-      // Nothing is buffered.
+      // Nothing is buffered, so no data is lost.
     }
   }
 
-  /** Writes what is queued, for at most half a second. */
+  /**
+   * Stops the writer and waits up to 500ms for the queued evaluations to be written.
+   */
   @Override
   public void close() {
     thread.shutdown();

@@ -21,10 +21,14 @@ import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Codecs of numbers, text and the few classes of readings that are not records. */
+/**
+ * Provides the codecs for numbers, text and the few reading types that are not records.
+ */
 final class ValueCodecs {
 
-  /** A histogram of etcd's, with the number of events in each bucket by its upper bound. */
+  /**
+   * An etcd histogram in its stored form. It maps each bucket's upper bound to the number of events in that bucket.
+   */
   record BucketCounts(Map<String, Long> buckets, double sum) {
 
     static BucketCounts of(Buckets histogram) {
@@ -45,7 +49,9 @@ final class ValueCodecs {
 
   private ValueCodecs() {}
 
-  /** Returns the codec of a class; see {@link Codec#of}. */
+  /**
+   * Returns the codec for a class. See {@link Codec#of} for the parameters.
+   */
   static Codec of(Class<?> type, boolean nanos) {
     Codec whole = new Whole(1, null);
     if (type == long.class || type == Long.class) {
@@ -87,7 +93,9 @@ final class ValueCodecs {
     throw new IllegalArgumentException("a trace cannot hold a " + type);
   }
 
-  /** Returns the number of samples by their latency in nanoseconds. */
+  /**
+   * Returns the sample counts, keyed by latency in nanoseconds.
+   */
   private static Map<String, Long> counts(LatencyProfile profile) {
     Map<String, Long> counts = new HashMap<>();
     profile
@@ -125,7 +133,9 @@ final class ValueCodecs {
     }
   }
 
-  /** Stores a value as another type. */
+  /**
+   * Converts a value to another type and stores it with that type's codec.
+   */
   private record Converted<T, S>(
       Class<T> type,
       Function<T, S> store,
@@ -141,7 +151,7 @@ final class ValueCodecs {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The stored codec reads the type that it was given.
+    @SuppressWarnings("unchecked") // The stored codec reads back the same type that it wrote.
     public Object read(JsonParser in, @Nullable Object previous) throws IOException {
       return restore.apply((S) stored.read(in, storedOrNull(previous)));
     }
@@ -151,7 +161,9 @@ final class ValueCodecs {
     }
   }
 
-  /** Writes the change of a long, rounded down to a unit. */
+  /**
+   * Writes a long as the difference from the previous value, after rounding both down to a unit.
+   */
   private record Whole(long unit, @Nullable Object missing) implements Codec {
 
     @Override
@@ -170,7 +182,9 @@ final class ValueCodecs {
     }
   }
 
-  /** Writes the change of a double, to six decimal places. Infinity and NaN are text. */
+  /**
+   * Writes a double as the difference from the previous value, to six decimal places. Infinity and NaN are written as strings.
+   */
   private record Decimal(@Nullable Object missing) implements Codec {
 
     @Override

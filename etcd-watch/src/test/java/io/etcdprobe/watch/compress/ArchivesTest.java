@@ -62,7 +62,7 @@ class ArchivesTest {
   }
 
   @Test
-  void failsWhereverATarArchiveEndsBeforeItsEndMarker() throws IOException {
+  void failsOnTarTruncatedBeforeEndMarker() throws IOException {
     byte[] whole = tar(TarArchiveOutputStream.LONGFILE_GNU, file("a"), file("b".repeat(200)));
 
     for (int length = 0; length < whole.length - 512; length++) {
@@ -80,7 +80,7 @@ class ArchivesTest {
   }
 
   @Test
-  void readsOnAfterALargeSparseFile() throws IOException {
+  void continuesAfterLargeSparseFile() throws IOException {
     byte[] attributes = "36 GNU.sparse.realsize=214748364800\n".getBytes(StandardCharsets.UTF_8);
     TarArchiveEntry pax = new TarArchiveEntry("header", TarArchiveEntry.LF_PAX_EXTENDED_HEADER_LC);
     pax.setSize(attributes.length);

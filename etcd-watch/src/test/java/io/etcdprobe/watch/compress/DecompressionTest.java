@@ -59,7 +59,7 @@ class DecompressionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gz", "xz", "zst"})
-  void failsWhereverASmallFileIsTruncated(String type) throws IOException {
+  void failsOnSmallFileTruncatedAtAnyPosition(String type) throws IOException {
     byte[] whole = TestData.compress(type, Arrays.copyOf(TEXT, 1000));
 
     for (int length = 4; length < whole.length; length++) {

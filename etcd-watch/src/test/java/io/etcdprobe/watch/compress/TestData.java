@@ -27,7 +27,9 @@ public final class TestData {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Compresses by the last extension of a type such as {@code tar.gz}, or not at all. */
+  /**
+   * Compresses the content according to the last extension of a type such as {@code tar.gz}. Other extensions leave the content uncompressed.
+   */
   public static byte[] compress(String type, byte[] content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out =

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two listeners, of which one ends while it is needed. */
+/**
+ * Tests a mesh of two listeners, one of which exits during the run.
+ */
 class MeshTest {
 
   private final List<String> steps = new ArrayList<>();
@@ -46,7 +48,7 @@ class MeshTest {
   }
 
   @Test
-  void shouldKeepWhyTheOtherSidesNotesAreLost() throws Exception {
+  void keepsLocalRecordsAndReasonWhenRemoteRecordsAreLost() throws Exception {
     run(1, "s of 2s", "a=127.0.0.1,b=127.0.0.2");
 
     PathRecord path = records.getFirst();
@@ -56,7 +58,7 @@ class MeshTest {
   }
 
   @Test
-  void shouldSayThatAListenerEndedWhileOthersWereProbed() throws Exception {
+  void reportsListenerThatExitedDuringEarlierProbe() throws Exception {
     run(2, "s of 2s", "a=127.0.0.1,b=127.0.0.2");
 
     assertThat(records.getLast().failure())
@@ -64,7 +66,7 @@ class MeshTest {
   }
 
   @Test
-  void shouldCallThoseThatWaitBeforeEachPair() throws Exception {
+  void contactsWaitingMembersBeforeEachPair() throws Exception {
     run(2, "never", "a=127.0.0.1,b=127.0.0.2", "c=127.0.0.1,d=127.0.0.2");
 
     assertThat(steps)
@@ -73,9 +75,9 @@ class MeshTest {
   }
 
   /**
-   * Probes some pairs.
+   * Probes the given number of pairs.
    *
-   * @param last how the step is called during which the second listener ends
+   * @param last the end of the name of the step during which the second listener exits
    */
   private void run(int pairs, String last, String... meshes) throws Exception {
     List<List<PreflightMember>> members = new ArrayList<>();

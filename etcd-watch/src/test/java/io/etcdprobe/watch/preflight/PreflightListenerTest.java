@@ -39,7 +39,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A listener on the loopback interface, with friends and strangers. */
+/**
+ * Tests a listener on the loopback interface with clients that have the token and clients that don't.
+ */
 class PreflightListenerTest {
 
   private static final String SECRET = "a secret of all members";
@@ -71,7 +73,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldProbeAnotherMemberWhenItIsAskedToAndEndAProbeWhoseCallerHungUp() throws Exception {
+  void probesOnRequestAndAbortsProbeWhenClientDisconnects() throws Exception {
     try (AuthenticatedConnection caller = AuthenticatedConnection.call(address, token, 5_000)) {
       long minute = Duration.ofMinutes(1).toNanos();
       caller.send(
@@ -82,11 +84,11 @@ class PreflightListenerTest {
               10_000_000,
               100_000_000,
               minute / 4));
-      // It tells each second that it is still at it.
+      // The listener reports progress every second while it probes.
       assertThat(caller.receive(10_000)).isInstanceOf(Message.Step.class);
     }
 
-    // Both members are this listener.
+    // This listener acts as both members.
     List<PathRecord> records = mesh("1.0");
 
     assertThat(records).hasSize(2);
@@ -111,7 +113,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldRefuseAListenerOfAnotherVersion() throws Exception {
+  void rejectsListenerWithDifferentVersion() throws Exception {
     assertThat(mesh("2.0"))
         .hasSize(2)
         .allSatisfy(path ->
@@ -157,7 +159,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldSayNothingToStrangersAndKeepNothingOfThem() throws Exception {
+  void countsUnauthenticatedClientsWithoutRespondingOrLogging() throws Exception {
     byte[] valid = hello();
     Random random = new Random(1);
     int strangers = 5000;
@@ -178,7 +180,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldLetFriendsInThoughStrangersKeepAllPlacesBusy() throws Exception {
+  void acceptsClientWithTokenDespiteManyIdleConnections() throws Exception {
     List<Socket> idle = new ArrayList<>();
     try {
       for (int i = 0; i < 100; i++) {
@@ -194,7 +196,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldNotEndWhileSomebodyWithTheTokenCalls() throws Exception {
+  void keepsRunningWhileAuthenticatedClientIsConnected() throws Exception {
     Thread end;
     try (AuthenticatedConnection talk =
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
@@ -216,13 +218,15 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldNotAnswerAReplay() throws Exception {
+  void doesNotRespondToReplayedHandshake() throws Exception {
     byte[] hello = hello();
-    // The first one was sent by somebody who knows the token, so this is a replay of it.
+    // A client with the token has already sent these bytes, so sending them again is a replay.
     assertThat(answerTo(hello)).isEmpty();
   }
 
-  /** What a client that knows the token says first, taken from its connection to the listener. */
+  /**
+   * Returns the first handshake message of a client that has the token, captured by a relay in front of the listener.
+   */
   private byte[] hello() throws Exception {
     ByteArrayOutputStream heard = new ByteArrayOutputStream();
     try (ServerSocket between = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -263,7 +267,7 @@ class PreflightListenerTest {
       }
       to.shutdownOutput();
     } catch (IOException ended) {
-      // The other side hung up.
+      // The remote side closed the connection.
     }
   }
 
@@ -286,7 +290,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldAnswerNoDatagramOfAStranger() throws Exception {
+  void ignoresUnauthenticatedDatagrams() throws Exception {
     Random random = new Random(2);
     try (DatagramSocket stranger = new DatagramSocket();
         AuthenticatedConnection talk =
@@ -299,7 +303,7 @@ class PreflightListenerTest {
       for (int i = 0; i < 10_000; i++) {
         byte[] bytes = new byte[56 + random.nextInt(200)];
         random.nextBytes(bytes);
-        // Even one who guessed the session cannot prove it.
+        // An attacker who guesses the session ID still cannot produce a valid MAC.
         ByteBuffer.wrap(bytes)
             .putInt(0x45504631)
             .putInt(1 << 24)
@@ -318,7 +322,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldSendALargeDatagramOnlyToAnAddressThatProvedItselfAndOnlyOnce() throws Exception {
+  void sendsLargeDatagramOnlyOnceAndOnlyToVerifiedAddress() throws Exception {
     try (DatagramSocket prober = new DatagramSocket();
         AuthenticatedConnection talk =
             AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
@@ -352,7 +356,9 @@ class PreflightListenerTest {
     return bytes;
   }
 
-  /** What comes back for a datagram within some time. */
+  /**
+   * Sends a datagram and returns all responses that arrive until there is none for 500ms.
+   */
   private List<byte[]> answers(DatagramSocket prober, byte[] bytes) throws IOException {
     prober.send(new DatagramPacket(bytes, bytes.length, address));
     prober.setSoTimeout(500);
@@ -369,7 +375,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldSayWhyAMemberCannotBeReached() throws Exception {
+  void explainsWhyMemberIsUnreachable() throws Exception {
     int free;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       free = socket.getLocalPort();
@@ -384,7 +390,7 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldRefuseWhatWouldBurdenTheNetwork() throws Exception {
+  void rejectsRequestsThatWouldOverloadNetwork() throws Exception {
     try (AuthenticatedConnection talk =
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       assertThatThrownBy(() ->
@@ -410,14 +416,14 @@ class PreflightListenerTest {
   }
 
   @Test
-  void shouldSayThatAPortIsTaken() {
+  void reportsPortAlreadyInUse() {
     assertThatThrownBy(() -> open(address))
         .hasMessageContaining("127.0.0.1:" + address.getPort() + " is not available")
         .hasMessageContaining("Is etcd or another listener already running here?");
   }
 
   @Test
-  void shouldEndByItself() throws Exception {
+  void stopsAfterIdleTimeout() throws Exception {
     listener.await(Duration.ofMillis(50));
 
     assertThat(said).containsExactly("stopped at the end of --duration");

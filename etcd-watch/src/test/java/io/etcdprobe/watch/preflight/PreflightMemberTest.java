@@ -27,7 +27,7 @@ class PreflightMemberTest {
   }
 
   @Test
-  void shouldTakeEachAddressOfANameForAMember() throws PreflightException {
+  void createsOneMemberPerAddressOfDnsName() throws PreflightException {
     assertThat(parse("dns+etcd-peers,pod=dns+etcd-peers,c"))
         .containsExactly(
             new PreflightMember("10.0.0.1", List.of("10.0.0.1")),
@@ -38,7 +38,7 @@ class PreflightMemberTest {
   }
 
   @Test
-  void shouldReadNamesAddressesAndSecondAddresses() throws PreflightException {
+  void parsesNamesAddressesAndAdditionalAddresses() throws PreflightException {
     assertThat(parse("etcd-0,b=10.0.0.2/10.244.0.5,fd00::3,c=[fd00::4]"))
         .containsExactly(
             new PreflightMember("etcd-0", List.of("etcd-0")),
@@ -65,12 +65,12 @@ class PreflightMemberTest {
         "a,dns+nobody|'nobody' has no address",
         "dns+etcd-peers,10.0.0.1|is listed twice"
       })
-  void shouldRefuseWhatIsNoMember(String text, String why) {
+  void rejectsInvalidMemberList(String text, String why) {
     assertThatThrownBy(() -> parse(text)).hasMessageContaining(why);
   }
 
   @Property
-  void shouldReadOrRefuseAnyText(@ForAll String text) {
+  void parsesOrCleanlyRejectsAnyText(@ForAll String text) {
     try {
       assertThat(parse(text)).hasSizeGreaterThan(1);
     } catch (PreflightException refused) {

@@ -33,7 +33,9 @@ class TraceFileTest {
 
   @TempDir Path directory;
 
-  /** Returns a cluster whose follower stalls, stops responding and comes back, second by second. */
+  /**
+   * Returns one reading per second of a cluster whose follower has a disk stall, stops responding and then recovers.
+   */
   private static List<WatchReadings> readings() {
     Samples leader = Samples.leader();
     Samples follower = Samples.follower("m2");
@@ -87,7 +89,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aReplayMakesTheSameFindings() throws IOException {
+  void replayProducesSameFindingsAsLiveRun() throws IOException {
     List<WatchReadings> written = readings();
     ClusterJudge live = new ClusterJudge(0, () -> {});
     Set<Cause> causes = new HashSet<>();
@@ -117,7 +119,7 @@ class TraceFileTest {
   }
 
   @Test
-  void aFieldThatAnOlderTraceLacksIsEmpty() throws IOException {
+  void usesDefaultForFieldMissingFromOlderTrace() throws IOException {
     Path file = write("trace", readings());
     Files.writeString(file, Files.readString(file).replaceAll(",\"leaderChanges\":1", ""));
 
@@ -125,7 +127,7 @@ class TraceFileTest {
   }
 
   @Test
-  void saysWhereATraceIsTruncated() throws IOException {
+  void reportsLineWhereTraceIsTruncated() throws IOException {
     Path file = write("trace", readings().subList(0, 3));
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() - 20));
@@ -139,7 +141,7 @@ class TraceFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gz", "xz"})
-  void readsATruncatedCompressedTraceUpToItsEnd(String type) throws IOException {
+  void readsTruncatedCompressedTraceAsFarAsPossible(String type) throws IOException {
     byte[] whole = TestData.compress(type, Files.readAllBytes(write("trace", readings())));
     Path file = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length * 9 / 10));
 
@@ -156,7 +158,7 @@ class TraceFileTest {
         "\"buckets\":\\{|\"buckets\":{\"0.001\":null,\"0.002\":null,|has an impossible value in"
             + " line 5"
       })
-  void namesTheLineOfAnEditedValue(String pattern, String edited, String message)
+  void reportsLineOfInvalidEditedValue(String pattern, String edited, String message)
       throws IOException {
     Path file = write("trace", readings());
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
@@ -188,7 +190,7 @@ class TraceFileTest {
         "etcd-probe trace 1~{}|is truncated or damaged in line 2",
         "etcd-probe trace 1~{\"listed\":[7]}|is truncated or damaged in line 2"
       })
-  void refusesOtherFiles(String text, String reason) throws IOException {
+  void rejectsFilesThatAreNotValidTraces(String text, String reason) throws IOException {
     Path file = Files.writeString(directory.resolve("other"), text.replace('~', '\n'));
 
     assertThatThrownBy(() -> read(file))
@@ -197,7 +199,7 @@ class TraceFileTest {
   }
 
   @Test
-  void eachOfTwoRotatedFilesReplaysOnItsOwn() throws IOException {
+  void rotatedFilesCanBeReplayedIndependently() throws IOException {
     Path file = directory.resolve("trace");
     List<String> notices = new CopyOnWriteArrayList<>();
     try (TraceWriter writer = new TraceWriter(file, 1, notices::add)) {

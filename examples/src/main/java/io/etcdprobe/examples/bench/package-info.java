@@ -1,4 +1,6 @@
-/** Benchmarks against real disks, real etcd members and the tools people use today. */
+/**
+ * Contains benchmarks that run against real disks, real etcd members and the tools that are in common use.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench;
 

@@ -32,9 +32,9 @@ final class AlertRecorder implements AutoCloseable {
   private final Process process;
 
   /**
-   * Starts Prometheus without any data.
+   * Starts Prometheus with an empty database.
    *
-   * @param programs the directory of {@code prometheus}
+   * @param programs the directory that contains {@code prometheus}
    * @param rules a file of alerting rules
    */
   AlertRecorder(Path programs, Path rules, Group group, Path directory) throws IOException {
@@ -77,7 +77,7 @@ final class AlertRecorder implements AutoCloseable {
   }
 
   /**
-   * Returns the earliest sample of each alert, severity and state, whichever member it was about.
+   * Returns the earliest sample for each combination of alert, severity and state, regardless of the member.
    */
   static List<Alert> firsts(JsonNode matrix, long nowMillis, long nowNanos) {
     List<Alert> all = new ArrayList<>();

@@ -15,21 +15,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives the saved logs and metrics of plays to {@code etcd-probe explain}, and compares its members
- * and causes with the real ones.
+ * Runs {@code etcd-probe explain} on the saved logs and metrics of scenario runs. It compares the reported members and causes with the injected faults.
  */
 final class ExplainScore {
 
-  /** Explains files. */
+  /**
+   * Runs the {@code explain} command.
+   */
   interface Explainer {
 
-    /** The answer of {@code explain --format json} to these files. */
+    /**
+     * Returns the output of {@code explain --format json} for the given files.
+     */
     JsonNode explain(List<String> files) throws IOException, InterruptedException;
   }
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** How a missing log begins, as opposed to metrics, which may be those of all members. */
+  /**
+   * The prefix of a "missing" entry that asks for one member's log. Other entries ask for metrics, which may cover all members.
+   */
   private static final String NEXT_LOG = "the log of ";
 
   private final Explainer explainer;
@@ -39,9 +44,9 @@ final class ExplainScore {
   private final List<String> notes = new ArrayList<>();
 
   /**
-   * Creates an empty table.
+   * Creates an empty score table.
    *
-   * @param kept the folder of {@code --keep}
+   * @param kept the directory given with {@code --keep}
    */
   ExplainScore(Explainer explainer, Path kept, List<Scenario> scenarios) {
     this.explainer = explainer;
@@ -49,7 +54,9 @@ final class ExplainScore {
     scenarios.forEach(scenario -> this.scenarios.put(scenario.name(), scenario));
   }
 
-  /** Asks an etcd-probe, each time as a new process. */
+  /**
+   * Returns an explainer that starts the given etcd-probe executable for each call.
+   */
   static Explainer program(String program) {
     return files -> {
       List<String> command = new ArrayList<>(List.of(program, "explain", "--format", "json"));
@@ -62,7 +69,9 @@ final class ExplainScore {
     };
   }
 
-  /** Evaluates the plays in a file of {@code --json}. */
+  /**
+   * Scores the scenario runs in a results file written by {@code --json}.
+   */
   void judge(Path results) throws IOException, InterruptedException {
     for (JsonNode facts : JSON.readTree(results.toFile()).path("plays")) {
       Scenario scenario = scenarios.get(facts.path("scenario").asText());
@@ -107,8 +116,7 @@ final class ExplainScore {
   }
 
   /**
-   * The name from the logs of a member that metrics identify by its address. A member that was
-   * replaced has its identifier behind the name.
+   * Returns the name that the logs use for a member that the metrics identify by its address. Removes the ID that follows the name of a replaced member.
    */
   private static String name(String member, JsonNode explanation, Map<String, String> names) {
     String known =
@@ -160,7 +168,9 @@ final class ExplainScore {
     return wrong ? Fit.WRONG : play.wanted() || best.compareTo(Fit.NEXT) < 0 ? best : Fit.RIGHT;
   }
 
-  /** Whether an incident without a culprit names the log of the faulty member as missing. */
+  /**
+   * Returns whether an incident without a culprit lists the faulty member's log as missing.
+   */
   private static boolean namesNext(
       KeptPlay play, JsonNode explanation, JsonNode incident, Map<String, String> names) {
     for (JsonNode missing : incident.path("missing")) {
@@ -175,7 +185,9 @@ final class ExplainScore {
     return false;
   }
 
-  /** A Markdown table, and the errors. */
+  /**
+   * Returns the scores as a Markdown table, followed by a list of the results that were not correct.
+   */
   String markdown() {
     StringBuilder text = new StringBuilder("| scenario |");
     for (ExplainedSource source : ExplainedSource.values()) {

@@ -11,12 +11,18 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The input of {@code explain}. */
+/**
+ * A selection of a run's logs and metrics to give to {@code explain}.
+ */
 enum ExplainedSource {
   LOGS("logs"),
-  /** Without the log of the member that led at the beginning. */
+  /**
+   * All logs except that of the initial leader.
+   */
   TWO_LOGS("two logs"),
-  /** The log of a follower in which nothing is wrong. */
+  /**
+   * The log of one healthy follower.
+   */
   FOLLOWER_LOG("a follower's log"),
   LEADER_LOG("the leader's log"),
   METRICS_15("metrics 15 s"),
@@ -29,12 +35,16 @@ enum ExplainedSource {
     this.title = title;
   }
 
-  /** The column's heading. */
+  /**
+   * Returns the heading of this source's table column.
+   */
   String title() {
     return title;
   }
 
-  /** Whether it has no metrics. */
+  /**
+   * Returns whether this source contains only logs and no metrics.
+   */
   boolean logsOnly() {
     return switch (this) {
       case LOGS, TWO_LOGS, FOLLOWER_LOG, LEADER_LOG -> true;
@@ -42,7 +52,9 @@ enum ExplainedSource {
     };
   }
 
-  /** The files of a play; none if it has no such source. */
+  /**
+   * Returns the files of this source for one scenario run, or an empty list if the run has none.
+   */
   List<String> files(Path folder, Scenario scenario, JsonNode roles) throws IOException {
     return switch (this) {
       case LOGS -> files(folder, name -> name.startsWith("m") && name.endsWith(".log"));

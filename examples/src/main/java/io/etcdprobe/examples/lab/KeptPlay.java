@@ -19,27 +19,34 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A play whose logs were kept, and what is true of it. The truth knows only the time of the faults:
- * what a busy machine did before them is not in it.
+ * A scenario run whose logs were kept, with its ground truth. The ground truth covers only the time of the faults, not problems that a busy machine caused earlier.
  *
- * @param scenario that was played
- * @param facts of the play, as {@code --json} has them
+ * @param scenario the scenario that was run
+ * @param facts the run's entry in the {@code --json} results
  */
 record KeptPlay(Scenario scenario, JsonNode facts) {
 
-  /** So long after a fault its consequences are over. */
+  /**
+   * The time after a fault by which its effects are over.
+   */
   private static final int AFTER_SECONDS = 10;
 
-  /** From level warn on. */
+  /**
+   * Matches log lines at level warn or higher, and captures the timestamp and the message.
+   */
   private static final Pattern WARNING =
       Pattern.compile(
           "\"level\":\"(?:warn|error|panic|fatal)\",\"ts\":\"([^\"]+)\".*?\"msg\":\"([^\"]*)");
 
-  /** etcd writes these for each request of more than 100 ms, in healthy plays as well. */
+  /**
+   * The messages that etcd logs for every request that takes more than 100ms, even in healthy runs.
+   */
   private static final Set<String> OF_EACH_SLOW_REQUEST =
       Set.of("apply request took too long", "request stats");
 
-  /** What a watch sees as a member that is down is stated in its log. */
+  /**
+   * The causes that a log can give for a member's exit. A live watch reports all of them as a member that is down.
+   */
   private static final Set<String> ENDS =
       Set.of(
           Cause.STOPPED.key(),
@@ -47,12 +54,16 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
           Cause.OUT_OF_MEMORY.key(),
           Cause.CRASHED.key());
 
-  /** Whether something was wrong that has to be found. */
+  /**
+   * Returns whether the scenario has a fault that must be detected.
+   */
   boolean wanted() {
     return !scenario.healthy() && scenario.truth().stream().anyMatch(truth -> !truth.may());
   }
 
-  /** The members that the roles of the scenario stood for. */
+  /**
+   * Returns the members that were assigned to the scenario's roles, such as leader and follower.
+   */
   JsonNode roles() {
     return facts.path("roles");
   }
@@ -75,15 +86,16 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
         .orElse(Instant.MAX);
   }
 
-  /** Whether the truth covers some of the time of an incident. */
+  /**
+   * Returns whether an incident overlaps the period that the ground truth covers.
+   */
   boolean covers(JsonNode incident) {
     return !Instant.parse(incident.at("/time/to").asText()).isBefore(began())
         && !Instant.parse(incident.at("/time/from").asText()).isAfter(ended());
   }
 
   /**
-   * Whether the faults left any trace in these logs: the leadership changed, which every member
-   * writes, or there is a warning.
+   * Returns whether the faults left any evidence in these logs. Evidence is a warning, or a leader change, which every member logs.
    */
   boolean leftTrace(List<String> logs) throws IOException {
     return leaderChanged() || anyWarning(logs);
@@ -122,7 +134,9 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     }
   }
 
-  /** Whether a fault of this member has to be found. */
+  /**
+   * Returns whether this member has a fault that must be detected.
+   */
   boolean faulty(String member) {
     return scenario.truth().stream().anyMatch(truth -> !truth.may() && isMember(truth, member));
   }
@@ -132,7 +146,9 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     return roles().path(target).asText(target).equals(member);
   }
 
-  /** How well a named culprit and cause fit. */
+  /**
+   * Rates how well a reported member and cause match the ground truth.
+   */
   Fit fit(String member, String cause) {
     String seen = ENDS.contains(cause) ? Cause.MEMBER_DOWN.key() : cause;
     Fit fit = Fit.WRONG;
@@ -145,19 +161,33 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
     return fit;
   }
 
-  /** Results of an explanation, from good to bad. */
+  /**
+   * The ratings of an explanation, from best to worst.
+   */
   enum Fit {
-    /** The right member and cause, or rightly none. */
+    /**
+     * The member and cause are correct, or no culprit was reported and none was expected.
+     */
     RIGHT("right"),
-    /** The right member with another cause. */
+    /**
+     * The member is correct, but the cause is not.
+     */
     MEMBER("member"),
-    /** No member, but the right one's log is named as the next to read. */
+    /**
+     * No member was reported, but the faulty member's log was suggested as the next one to read.
+     */
     NEXT("next"),
-    /** No member, and the logs have no trace of the fault. */
+    /**
+     * No member was reported, and the logs contain no evidence of the fault.
+     */
     NO_TRACE("no trace"),
-    /** No member, though the logs have a trace of the fault. */
+    /**
+     * No member was reported, although the logs contain evidence of the fault.
+     */
     OPEN("open"),
-    /** Another member. */
+    /**
+     * The wrong member was reported.
+     */
     WRONG("wrong");
 
     private final String word;
@@ -166,7 +196,9 @@ record KeptPlay(Scenario scenario, JsonNode facts) {
       this.word = word;
     }
 
-    /** For the table. */
+    /**
+     * Returns the label of this rating in the score table.
+     */
     String word() {
       return word;
     }

@@ -24,8 +24,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The lab's command: plays scenarios and prints the scoreboard. */
-@SuppressWarnings("SystemOut") // a command's output
+/**
+ * The lab command, which runs fault scenarios and prints the scoreboard.
+ */
+@SuppressWarnings("SystemOut") // This class prints a command's output.
 public final class Lab {
 
   private static final int PLAYED = 0;
@@ -35,7 +37,9 @@ public final class Lab {
 
   private Lab() {}
 
-  /** See {@code examples/lab/README.md}. */
+  /**
+   * Runs the lab. The options are described in {@code examples/lab/README.md}.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     int status;
     try {
@@ -50,7 +54,9 @@ public final class Lab {
     System.exit(status);
   }
 
-  /** Why a scenario cannot be played here; empty if it can. */
+  /**
+   * Returns the reason why a scenario cannot run on this machine, or empty if it can.
+   */
   public static Optional<String> cannot(Scenario scenario, LabOptions options) throws IOException {
     if (scenario.upgrades() && options.next() == null) {
       return Optional.of("needs a second build: --etcd-next DIR");
@@ -130,7 +136,9 @@ public final class Lab {
     return failed ? A_PLAY_FAILED : PLAYED;
   }
 
-  /** Prints a report of each run. A run that fails is reported and not repeated. */
+  /**
+   * Runs the protection scenarios and prints a report for each run. A failed run is reported and not retried.
+   */
   private static int measureProtection(LabOptions options, String mode, List<Scenario> scenarios)
       throws IOException, InterruptedException {
     Optional<String> missing = ControlPlane.missing();
@@ -150,7 +158,9 @@ public final class Lab {
     return status;
   }
 
-  /** Prints the result of a run, and returns whether it could be completed. */
+  /**
+   * Executes a protection run, prints its result, and returns whether it completed.
+   */
   private static boolean report(Scenario scenario, ProtectionRun run, Testbed testbed)
       throws InterruptedException {
     try {
@@ -163,7 +173,9 @@ public final class Lab {
     }
   }
 
-  /** Groups the scenarios that can share a control plane. Those without one are a group, too. */
+  /**
+   * Groups the scenarios that can share a control plane. The scenarios without a control plane form one more group.
+   */
   private static Collection<List<Scenario>> batches(List<Scenario> scenarios) {
     Map<Optional<Cluster.Plan>, List<Scenario>> batches = new LinkedHashMap<>();
     for (Scenario scenario : scenarios) {
@@ -192,8 +204,7 @@ public final class Lab {
   }
 
   /**
-   * Plays a scenario. If it could not be played, for example because another process took a
-   * member's port first, it is played once more, and the output says so.
+   * Runs a scenario. If the run fails, for example because another process took a member's port, this method prints a message and retries once.
    */
   private static PlayResult play(
       Scenario scenario, int number, Play.Setting setting, Testbed testbed)
@@ -213,7 +224,9 @@ public final class Lab {
     }
   }
 
-  /** Called after each play, so that a run that is stopped leaves its results so far. */
+  /**
+   * Writes the results so far to the {@code --json} file. It is called after each scenario run, so that an interrupted lab keeps its results.
+   */
   private static void save(LabOptions options, String version, Scoreboard board)
       throws IOException {
     if (options.output().json() == null) {
@@ -229,7 +242,9 @@ public final class Lab {
         options.output().json(), new ObjectMapper().valueToTree(all).toPrettyString() + "\n");
   }
 
-  /** Missing requirements, in one line. */
+  /**
+   * Returns one line that describes the missing requirements, or empty if nothing is missing.
+   */
   static Optional<String> missing() throws IOException {
     if (!Shell.run("id", "-u").equals("0")) {
       return Optional.of("root is needed: loop devices, mounts and control groups");

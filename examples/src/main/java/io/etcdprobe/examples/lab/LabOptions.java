@@ -9,23 +9,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lab's command line.
+ * The command-line options of the lab.
  *
  * @param scenarios the directory of the scenario files
- * @param names names of the scenarios to play; if there are none, all are played
- * @param plays how often each scenario is played
- * @param disks the directory for the files behind the members' disks
- * @param etcd the etcd program
- * @param next the etcd program that members are upgraded to, null if none is given
- * @param watch the watchdog's command
+ * @param names the names of the scenarios to run, or empty to run all
+ * @param plays how many times each scenario is run
+ * @param disks the directory for the backing files of the members' disks
+ * @param etcd the etcd executable
+ * @param next the etcd executable that members are upgraded to, or null if none is given
+ * @param watch the command of the watchdog, which is the monitoring tool under test
  * @param sidecar the command for scenarios that need a sidecar
- * @param graceSeconds how long after its end a fault may still be named
- * @param settleSeconds how long members, watchdog and load run before the timeline begins; 0 for
- *     the usual time
- * @param protect the sidecars' {@code --protect} for measuring protection; null to score findings
- * @param output what is kept of the plays
- * @param list whether only to list the scenarios
- * @param earlier results of earlier plays, to evaluate instead of playing
+ * @param graceSeconds how long after a fault ends it may still be reported
+ * @param settleSeconds how long the members, the watchdog and the load run before the timeline starts, or 0 for the default
+ * @param protect the sidecars' {@code --protect} mode when measuring protection, or null to score findings instead
+ * @param output the files to keep from each run
+ * @param list whether to only list the scenarios
+ * @param earlier the results of earlier runs to evaluate instead of running scenarios
  */
 public record LabOptions(
     Path scenarios,
@@ -44,14 +43,13 @@ public record LabOptions(
     EarlierPlays earlier) {
 
   /**
-   * What is kept of the plays.
+   * The files to keep from each scenario run. Each component is null if its option is not given.
    *
-   * @param json a file for all facts about every play
-   * @param keep a directory for the watchdog's lines and the members' logs
-   * @param prometheus the folder of a Prometheus that scrapes the members, for {@code keep}
-   * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes
-   *     scenarios
-   * @param traces a directory for the trace and the ground truth of each run
+   * @param json the file for the full results of all runs
+   * @param keep the directory for the watchdog's output and the members' logs
+   * @param prometheus the directory of a Prometheus executable that scrapes the members. Its data is saved in {@code keep}.
+   * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes scenarios
+   * @param traces the directory for the trace and the ground truth of each run
    */
   public record PlayOutput(
       @Nullable Path json,
@@ -61,11 +59,10 @@ public record LabOptions(
       @Nullable Path traces) {}
 
   /**
-   * Results of earlier plays, to evaluate instead of playing.
+   * The results of earlier runs to evaluate instead of running scenarios.
    *
-   * @param explained files of {@code --json} whose kept plays are given to {@code etcd-probe
-   *     explain}, instead of playing
-   * @param probe the etcd-probe for that, and for the sidecars of {@code --protect}
+   * @param explained the {@code --json} results files whose kept runs are passed to {@code etcd-probe explain}
+   * @param probe the etcd-probe executable for {@code explain} and for the sidecars of {@code --protect}
    */
   public record EarlierPlays(List<Path> explained, String probe) {}
 
@@ -74,7 +71,9 @@ public record LabOptions(
       "./etcd-probe watch --format json --endpoints {endpoints} {access}";
 
   /**
-   * @throws IllegalArgumentException with a line for the user
+   * Parses the command line.
+   *
+   * @throws IllegalArgumentException with a message for the user if an option is invalid
    */
   static LabOptions parse(String[] arguments) {
     Path scenarios = Path.of("examples", "lab", "scenarios");
@@ -189,12 +188,14 @@ public record LabOptions(
         return number;
       }
     } catch (NumberFormatException malformed) {
-      // reported below, like a number that is too small
+      // Reported below, in the same way as a number that is too small.
     }
     throw new IllegalArgumentException(option + " takes numbers from " + least + ", not " + text);
   }
 
-  /** The scenarios to play, in the order given. */
+  /**
+   * Returns the scenarios to run, in the order given on the command line.
+   */
   public List<Scenario> chosen(List<Scenario> all) {
     if (names.isEmpty()) {
       return all;

@@ -36,7 +36,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a scenario, from the start of the watchdog to the score. */
+/**
+ * Runs a scenario once, from starting the watchdog to computing the score.
+ */
 final class Play {
 
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -44,13 +46,19 @@ final class Play {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final int FIRST_WORD_WITHIN_SECONDS = 90;
 
-  /** The watchdog and the load take the processors for a while when they start. */
+  /**
+   * The wait before the timeline starts, because the watchdog and the load use extra CPU time at startup.
+   */
   private static final int SETTLING_SECONDS = 5;
 
-  /** Many clients, and the proxies that their puts go through, take longer. */
+  /**
+   * The wait before the timeline starts under a busy load. Its many clients and their proxies take longer to start up.
+   */
   private static final int BUSY_SETTLING_SECONDS = 15;
 
-  /** With Kubernetes on the same machine, there is less CPU time for polling. */
+  /**
+   * The interval for polling the leader when Kubernetes runs on the same machine and leaves less CPU time.
+   */
   private static final Duration KUBERNETES_REFEREE_INTERVAL = Duration.ofMillis(500);
 
   private final Scenario scenario;
@@ -60,15 +68,15 @@ final class Play {
   private final Map<Target, String> roles = new EnumMap<>(Target.class);
 
   /**
-   * The settings that all plays of a run share.
+   * The settings that all scenario runs share.
    *
-   * @param next the etcd program that members are upgraded to
-   * @param watch the watchdog's command, see {@link Watchdog}
+   * @param next the etcd executable that members are upgraded to
+   * @param watch the watchdog's command (see {@link Watchdog})
    * @param sidecar the command for scenarios that need a sidecar
-   * @param traces where the trace and the ground truth of each run are kept, or null
-   * @param keep where the watchdog's lines and the members' logs are kept, or null
-   * @param prometheus the folder of a Prometheus that scrapes the members meanwhile, or null
-   * @param alertRules the alerting rules that it evaluates in Kubernetes scenarios, or null
+   * @param traces the directory for the trace and the ground truth of each run, or null
+   * @param keep the directory for the watchdog's output and the members' logs, or null
+   * @param prometheus the directory of a Prometheus executable that scrapes the members during the run, or null
+   * @param alertRules the alerting rules that Prometheus evaluates in Kubernetes scenarios, or null
    */
   record Setting(
       Path next,
@@ -148,8 +156,7 @@ final class Play {
   }
 
   /**
-   * Waits for the last responses and returns what clients felt. Adds a summary and their errors to
-   * the notes.
+   * Waits for the last responses and returns the impact on Kubernetes clients. Adds a summary and the clients' errors to the notes.
    */
   private ClientImpact impact(
       ControlPlane controlPlane, long begin, @Nullable AlertRecorder alerts, List<String> notes)
@@ -209,7 +216,9 @@ final class Play {
     }
   }
 
-  /** Runs the timeline to the scenario's end, each step in its own thread. */
+  /**
+   * Runs the timeline until the scenario ends, with one thread per step.
+   */
   private void follow(long begin, Cluster cluster, LeaderRecorder referee, Injector injector)
       throws InterruptedException {
     long end = begin + scenario.seconds() * SECOND;
@@ -251,7 +260,7 @@ final class Play {
           parkUntil(step.until() == null ? end : begin + nanos(step.until()));
         }
       } finally {
-        // A member killed for good stays down.
+        // A member that is killed without an end time stays down.
         if (!(step.fault() instanceof Fault.Kill && step.until() == null)) {
           for (Injector.InForce fault : inForce) {
             fault.lift();
@@ -347,7 +356,9 @@ final class Play {
         List.copyOf(notes));
   }
 
-  /** None if it is not wanted, or if the members serve nothing without a certificate. */
+  /**
+   * Starts a Prometheus that scrapes the members. Returns null if none was requested, or if the members require a client certificate.
+   */
   private @Nullable PrometheusScraper scraper(
       Cleanup cleanup, Cluster cluster, Group helpers, Path directory) throws IOException {
     if (setting.keep == null || setting.prometheus == null || cluster.credentials() != null) {

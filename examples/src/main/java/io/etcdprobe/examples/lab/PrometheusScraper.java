@@ -9,10 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A real Prometheus that scrapes the members of a play, each at two intervals. */
+/**
+ * Runs a real Prometheus that scrapes each member at two different intervals during a scenario run.
+ */
 final class PrometheusScraper implements AutoCloseable {
 
-  /** Usual scrape intervals. */
+  /**
+   * Two commonly used scrape intervals.
+   */
   private static final List<Integer> INTERVAL_SECONDS = List.of(15, 30);
 
   private final Path promtool;
@@ -21,8 +25,10 @@ final class PrometheusScraper implements AutoCloseable {
   private final Process process;
 
   /**
-   * @param programs the folder with {@code prometheus} and {@code promtool}
-   * @param targets where the members serve their metrics, as HOST:PORT
+   * Starts Prometheus.
+   *
+   * @param programs the directory that contains {@code prometheus} and {@code promtool}
+   * @param targets the members' metrics addresses, as HOST:PORT
    */
   PrometheusScraper(Path programs, List<String> targets, Group group, Path directory)
       throws IOException {
@@ -61,7 +67,9 @@ final class PrometheusScraper implements AutoCloseable {
     return text.toString();
   }
 
-  /** Ends Prometheus and writes the data of each job to a file in the folder. */
+  /**
+   * Stops Prometheus and writes the data of each scrape job to a file in the given directory.
+   */
   void dump(Path folder) throws IOException, InterruptedException {
     Cleanup.end(process);
     for (int seconds : INTERVAL_SECONDS) {

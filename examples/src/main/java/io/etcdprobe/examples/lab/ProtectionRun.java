@@ -36,21 +36,26 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Injects a fault into m2, the leader, under a control plane with three sidecars, and measures the
- * clients' writes. See {@code examples/lab/protection.md}.
+ * Injects a fault into the leader (m2) of a control plane with three sidecars, and measures the clients' writes. See {@code examples/lab/protection.md}.
  */
 final class ProtectionRun {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** The index of m2 and of its API server. */
+  /**
+   * The index of the faulty member, m2, and of its API server.
+   */
   private static final int SICK = 1;
 
-  /** Long enough for the sidecars to reduce their polling, and for the 30s between moves. */
+  /**
+   * The wait before the fault. It lets the sidecars reduce their polling and covers the 30s minimum between leader moves.
+   */
   private static final Duration WARM_UP = Duration.ofSeconds(40);
 
-  /** Latency is compared from this time after the fault's start, when the move is due. */
+  /**
+   * The time after the start of the fault from which latency is compared. The leader should have been moved by then.
+   */
   private static final long COMPARED_FROM_NANOS = 15 * SECOND;
 
   private static final int AFTER_FAULT_SECONDS = 10;
@@ -58,10 +63,14 @@ final class ProtectionRun {
   private static final int STATUS_TIMEOUT_MILLIS = 10_000;
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";
 
-  /** A line of the timeline, in nanoseconds since the fault's start. */
+  /**
+   * One line of the timeline. Its time is in nanoseconds since the fault started.
+   */
   private record Entry(long nanos, String text) {}
 
-  /** A MoveLeader request of a sidecar, in nanoseconds since the fault's start. */
+  /**
+   * A MoveLeader request from a sidecar. Its times are in nanoseconds since the fault started.
+   */
   private record Move(long fromNanos, long toNanos) {}
 
   private final Scenario scenario;
@@ -73,10 +82,10 @@ final class ProtectionRun {
   private final List<String> summary = new ArrayList<>();
 
   /**
-   * Creates a new directory in {@code keep} for the run's files.
+   * Creates a new directory in {@code keep} for the files of this run.
    *
-   * @param mode the value of the sidecars' {@code --protect}
-   * @param probe the etcd-probe program
+   * @param mode the value of the sidecars' {@code --protect} option
+   * @param probe the etcd-probe executable
    */
   ProtectionRun(Scenario scenario, String mode, String probe, Path keep) throws IOException {
     this.scenario = scenario;
@@ -87,7 +96,9 @@ final class ProtectionRun {
             Files.createDirectories(keep), scenario.name() + "-" + mode + "-");
   }
 
-  /** Returns the cases, for each layout. */
+  /**
+   * Returns the protection scenarios for both stacked and external etcd.
+   */
   static List<Scenario> scenarios() {
     List<Scenario> all = new ArrayList<>();
     for (Layout layout : List.of(Layout.STACKED, Layout.EXTERNAL)) {
@@ -143,7 +154,9 @@ final class ProtectionRun {
                 Target.M2, List.of(Cause.DISK_SLOW, Cause.DISK_STALL), null, 0, faultEnd, false)));
   }
 
-  /** Runs the case with new sidecars and empty state directories, and returns its report. */
+  /**
+   * Runs the scenario with new sidecars and empty state directories, and returns the report.
+   */
   String run(Testbed testbed) throws IOException, InterruptedException {
     Testbed.Running running = testbed.prepare(scenario);
     Cluster cluster = running.cluster();
@@ -266,7 +279,9 @@ final class ProtectionRun {
     }
   }
 
-  /** Adds a sidecar's decisions and new findings to the timeline, and its requests to the moves. */
+  /**
+   * Reads a sidecar's events. Adds its decisions and new findings to the timeline, and its MoveLeader requests to {@code moves}.
+   */
   private void readEvents(int node, Instant began) throws IOException {
     long requested = 0;
     for (String line : Files.readAllLines(file(node, "jsonl"))) {
@@ -337,7 +352,9 @@ final class ProtectionRun {
     Files.write(directory.resolve("writes.tsv"), rows);
   }
 
-  /** Returns nearest-rank percentiles. A failed write counts with the time until its error. */
+  /**
+   * Formats the median and p99 latency, using nearest-rank percentiles. The latency of a failed write is the time until its error.
+   */
   private static String latency(List<ApiRequest> writes) {
     long[] sorted = writes.stream().mapToLong(ProtectionRun::millis).sorted().toArray();
     return "median %dms, p99 %dms of %d writes"

@@ -14,15 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the cluster for each run. A cluster with a Kubernetes control plane is slow to start, so
- * it is reused as long as the scenarios need the same one. Any other run gets a new cluster.
+ * Provides the cluster for each scenario run. A cluster with a Kubernetes control plane is slow to start, so it is reused while consecutive scenarios need the same setup. Every other run gets a new cluster.
  */
 final class Testbed implements AutoCloseable {
 
   /**
    * A running cluster.
    *
-   * @param controlPlane null without Kubernetes
+   * @param controlPlane the Kubernetes control plane, or null if the scenario has none
    */
   record Running(Scratch scratch, Cluster cluster, @Nullable ControlPlane controlPlane) {
 
@@ -43,15 +42,19 @@ final class Testbed implements AutoCloseable {
   private Cluster.@Nullable Plan reusableFor;
 
   /**
-   * @param disks the directory for the files behind the disks, and for logs
-   * @param etcd the etcd program
+   * Creates a testbed without starting a cluster.
+   *
+   * @param disks the directory for the disks' backing files and for logs
+   * @param etcd the etcd executable
    */
   Testbed(Path disks, Path etcd) {
     this.disks = disks;
     this.etcd = etcd;
   }
 
-  /** Returns a healthy cluster for a scenario. With Kubernetes, m2 is its leader. */
+  /**
+   * Returns a healthy cluster for a scenario. In Kubernetes scenarios, m2 is the leader.
+   */
   Running prepare(Scenario scenario) throws IOException, InterruptedException {
     Running ready = running;
     if (ready == null || !scenario.plan().equals(reusableFor)) {
@@ -86,7 +89,9 @@ final class Testbed implements AutoCloseable {
     return running;
   }
 
-  /** Removes the cluster. The next run gets a new one. */
+  /**
+   * Removes the cluster, so that the next run gets a new one.
+   */
   @Override
   public void close() {
     running = null;

@@ -16,10 +16,14 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The watchdog under test: a process that prints one line of JSON for each report. */
+/**
+ * Runs the monitoring tool under test, which the lab calls the watchdog. It is a process that prints each report as one line of JSON.
+ */
 final class Watchdog implements AutoCloseable {
 
-  /** Characters shown of a malformed line. */
+  /**
+   * The number of characters of a malformed line to include in the error message.
+   */
   private static final int SHOWN_CHARS = 120;
 
   private final Process process;
@@ -30,7 +34,9 @@ final class Watchdog implements AutoCloseable {
   private final List<String> lines = new ArrayList<>();
 
   /**
-   * @param command a shell command with the placeholders that {@link WatchdogAccess} fills
+   * Starts the watchdog process.
+   *
+   * @param command a shell command with the placeholders that {@link WatchdogAccess} fills in
    */
   Watchdog(String command, WatchdogAccess access, Group group, Path directory) throws IOException {
     errors = directory.resolve("watch.err");
@@ -50,7 +56,7 @@ final class Watchdog implements AutoCloseable {
         accept(line, System.nanoTime());
       }
     } catch (IOException ended) {
-      // its process has been closed
+      // The process was stopped and its output was closed.
     } finally {
       firstReport.countDown();
     }
@@ -68,9 +74,9 @@ final class Watchdog implements AutoCloseable {
   }
 
   /**
-   * Waits for its first report.
+   * Waits for the watchdog's first report.
    *
-   * @throws IOException if there is none; the message has its output
+   * @throws IOException if no report arrives in time. The message includes the watchdog's output.
    */
   void awaitFirst(long seconds) throws IOException, InterruptedException {
     if (!firstReport.await(seconds, TimeUnit.SECONDS) || reports().isEmpty()) {
@@ -89,7 +95,9 @@ final class Watchdog implements AutoCloseable {
     return output.isEmpty() ? "its standard error is empty" : String.join(" / ", output);
   }
 
-  /** Returns the remarks of {@code sidecar-watch}, such as that the sidecar never became quiet. */
+  /**
+   * Returns the messages from {@code sidecar-watch}, for example that the sidecar never reduced its polling.
+   */
   List<String> remarks() throws IOException {
     return Files.readAllLines(errors).stream()
         .filter(line -> line.startsWith("sidecar-watch:"))
@@ -104,12 +112,16 @@ final class Watchdog implements AutoCloseable {
     return List.copyOf(reports);
   }
 
-  /** Lines that were not reports. */
+  /**
+   * Returns an error message for each output line that was not a valid report.
+   */
   synchronized List<String> malformed() {
     return List.copyOf(malformed);
   }
 
-  /** All lines as they came. */
+  /**
+   * Returns all output lines, unchanged and in order.
+   */
   synchronized List<String> lines() {
     return List.copyOf(lines);
   }

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The resources of a run, closed in reverse order at its end, and on SIGINT and SIGTERM. */
+/**
+ * Closes the resources of a run in reverse order when the run ends or the JVM receives SIGINT or SIGTERM.
+ */
 public final class Cleanup implements AutoCloseable {
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -18,14 +20,18 @@ public final class Cleanup implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param name of the kind of run, for its directories and its messages
+   * Creates an empty cleanup and registers it as a shutdown hook.
+   *
+   * @param name the kind of run, used in directory names and error messages
    */
   public Cleanup(String name) {
     this.name = name;
     Runtime.getRuntime().addShutdownHook(new Thread(this::close, name + "-cleanup"));
   }
 
-  /** Adds a resource. Closes it at once if the run has already ended. */
+  /**
+   * Registers a resource to be closed later. If the run has already ended, closes the resource immediately and throws an exception.
+   */
   public synchronized <T extends AutoCloseable> T own(T resource) {
     open.push(resource);
     if (closed) {
@@ -35,7 +41,9 @@ public final class Cleanup implements AutoCloseable {
     return resource;
   }
 
-  /** Creates a directory that is removed at the end with everything in it. */
+  /**
+   * Creates a temporary directory that is deleted with its contents when the run ends.
+   */
   public Path directoryIn(Path parent) throws IOException {
     Path directory = Files.createTempDirectory(parent, "etcd-probe-" + name + "-");
     own(() -> removeTree(directory));
@@ -43,7 +51,7 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /**
-   * Ends one process by its id and waits for it: first SIGTERM, then SIGKILL if it does not react.
+   * Stops a process with SIGTERM and waits for it to exit. Sends SIGKILL if it is still running after 10s.
    */
   public static void end(Process process) {
     process.destroy();

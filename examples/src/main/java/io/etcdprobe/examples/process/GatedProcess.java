@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that waits for {@link #go} under its final id. So a kernel trace includes its first
- * call.
+ * Starts a process that already has its final PID but waits for {@link #go} before it runs the command. This lets a kernel trace capture the command's first system call.
  */
 public final class GatedProcess implements AutoCloseable {
 
   private final Process process;
 
   /**
-   * @param output file for its output, errors included
+   * Starts the process in the waiting state.
+   *
+   * @param output the file that receives the process's stdout and stderr
    */
   public GatedProcess(List<String> command, Path output) throws IOException {
     List<String> gated =
@@ -30,7 +31,9 @@ public final class GatedProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Lets the process begin. */
+  /**
+   * Releases the process so that it runs the command.
+   */
   public void go() throws IOException {
     process.getOutputStream().write("go\n".getBytes(StandardCharsets.US_ASCII));
     process.getOutputStream().close();
@@ -40,7 +43,9 @@ public final class GatedProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Waits for the process to end and returns its exit status. */
+  /**
+   * Waits for the process to exit and returns its exit status.
+   */
   public int await(long seconds) throws IOException, InterruptedException {
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
       throw new IOException("process " + pid() + " did not end within " + seconds + "s");

@@ -1,4 +1,6 @@
-/** The processes that an example starts, and the removal of everything that it creates. */
+/**
+ * Manages the processes that an example starts, and cleans up everything that the example creates.
+ */
 @NullMarked
 package io.etcdprobe.examples.process;
 

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Rows under named columns, for people as aligned text and for programs as JSON. */
+/**
+ * Holds rows with named columns and renders them as aligned text or JSON.
+ */
 public final class Table {
 
   private final String title;
@@ -18,7 +20,9 @@ public final class Table {
     this.columns = List.of(columns);
   }
 
-  /** Adds a row of strings and numbers, one for each column. */
+  /**
+   * Adds a row with one string or number for each column.
+   */
   public void row(Object... cells) {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(cells.length + " cells under " + columns);
@@ -26,7 +30,9 @@ public final class Table {
     rows.add(List.of(cells));
   }
 
-  /** The title, the column names and the rows; numbers are aligned right. */
+  /**
+   * Renders the title, the column names and the rows as text. Numbers are right-aligned.
+   */
   public String text() {
     StringBuilder text = new StringBuilder(title).append('\n');
     int[] widths = new int[columns.size()];
@@ -50,7 +56,9 @@ public final class Table {
     return text.toString();
   }
 
-  /** An object with the title and an array of row objects. */
+  /**
+   * Returns a JSON object with the title and an array of row objects.
+   */
   public Map<String, Object> json() {
     List<Map<String, Object>> objects = new ArrayList<>();
     for (List<Object> row : rows) {

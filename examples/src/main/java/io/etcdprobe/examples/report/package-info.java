@@ -1,4 +1,6 @@
-/** Tables for people and for programs. */
+/**
+ * Renders tables as text or JSON.
+ */
 @NullMarked
 package io.etcdprobe.examples.report;
 

@@ -35,7 +35,7 @@ class BenchTest {
           past . --hours -1            | --hours must be at least 0
           verdict --disks 1            | --disks must be at least 10
           """)
-  void rejectsBadInputWithOneLine(String arguments, String message) {
+  void rejectsInvalidArgumentsWithOneLineError(String arguments, String message) {
     StringWriter errors = new StringWriter();
 
     int status = Bench.commandLine().setErr(new PrintWriter(errors)).execute(arguments.split(" "));

@@ -34,19 +34,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replays recorded faults through the metrics exporter into the alert rules, and checks every alert
- * that fires from the start of a fault until all alerts have resolved.
+ * Replays recorded faults through the metrics exporter into the alert rules. It checks every alert that fires from the start of a fault until all alerts have resolved.
  *
- * <p>Each fault is a cluster in the same Prometheus, with three sidecars that are scraped 5s apart.
- * A trace has one observer, so all three report the same findings. Sidecars that disagree are in
- * {@code alerts.test.yml}.
+ * <p>Each fault is a separate cluster in the same Prometheus, with three sidecars that are scraped 5s apart. A trace has only one observer, so all three sidecars report the same findings. Sidecars that disagree are tested in {@code alerts.test.yml}.
  */
 class AlertsOnTracesIT {
 
   /**
-   * The trace, how it continues until the fault is fixed, and the only alert with its member. With
-   * "stays" the last state of the trace persists, and with "@60" its state at second 60. With
-   * "repeats" the trace starts over.
+   * The test cases. Each line has a trace, how it continues until the fault is fixed, and the one expected alert with its member. "stays" keeps the last state of the trace, "@60" keeps the state at second 60, and "repeats" starts the trace over.
    */
   private static final String FAULTS =
       """
@@ -97,7 +92,8 @@ class AlertsOnTracesIT {
       }
     }
     String firing = "ALERTS{alertstate='firing'}";
-    // Counts how often each alert started to fire, so one that resolves and returns has a 2.
+    // Count how often each alert started firing. An alert that resolves and fires again counts as
+    // 2.
     String starts =
         "sum by (cluster, alertname, member) (count_over_time((%s unless %s offset 15s)[1h:15s]))"
             .formatted(firing, firing);
@@ -130,7 +126,9 @@ class AlertsOnTracesIT {
         "expr", query, "eval_time", (SCRAPES - 1) * SCRAPE_SECONDS + "s", "exp_samples", expected);
   }
 
-  /** Returns the reports by their second in the trace. */
+  /**
+   * Replays a trace and returns its reports, keyed by seconds since the start.
+   */
   private static NavigableMap<Long, WatchReport> replay(String trace) throws IOException {
     NavigableMap<Long, WatchReport> reports = new TreeMap<>();
     try (Replay replay = new Replay(Path.of("lab/traces", trace + ".trace.xz"))) {
@@ -141,7 +139,9 @@ class AlertsOnTracesIT {
     return reports;
   }
 
-  /** Returns the input series of one sidecar, without those that the rules do not read. */
+  /**
+   * Returns the promtool input series of one sidecar, omitting series that the rules do not read.
+   */
   private static List<Map<String, String>> scrape(
       String cluster, int sidecar, NavigableMap<Long, WatchReport> reports, boolean repeats)
       throws IOException {
@@ -169,7 +169,7 @@ class AlertsOnTracesIT {
             sample.getValue().toString();
       }
     }
-    // Most findings never occur, and their zeros would take most of promtool's time.
+    // Drop the findings that never occur, because their zeros would take most of promtool's time.
     series
         .entrySet()
         .removeIf(each ->

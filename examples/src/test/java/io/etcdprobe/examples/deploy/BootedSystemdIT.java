@@ -9,13 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The unit under a real systemd, which is process 1 of namespaces of its own. It has layers in
- * memory over this system's files.
+ * Tests the unit file under a real systemd that runs as PID 1 in its own namespaces. Its root file system is an in-memory overlay on top of this system's files.
  */
 class BootedSystemdIT {
 
   /**
-   * Runs systemd until it has made the steps. Its arguments: distribution, unit, scratch folder.
+   * The script that runs systemd until the test steps are done. Its arguments are the distribution, the unit file and a scratch directory.
    */
   private static final String OUTSIDE =
       """
@@ -117,7 +116,7 @@ class BootedSystemdIT {
       """;
 
   @Test
-  void shouldSeeNothingOfEtcdsDataAndBeStartedAgainUnlessAPersonHasToMend(@TempDir Path scratch)
+  void hidesEtcdDataSurvivesEarlyReloadAndDoesNotRestartOnBadConfig(@TempDir Path scratch)
       throws Exception {
     Require.root();
     Require.programs("systemctl", "unshare", "setpriv");

@@ -10,13 +10,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the build does before its tests. */
+/**
+ * Tests the scripts that prepare the build, its tests and a release.
+ */
 class BuildScriptsIT {
 
   private static final Path NEWER_PEERS = Path.of("../build/newer-peers");
 
   @Test
-  void shouldSayInOneLineWhyItHasNoNewerPeersAndGoOn(@TempDir Path directory) throws Exception {
+  void printsOneLineAndContinuesWhenNewerPeersCannotBeDownloaded(@TempDir Path directory) throws Exception {
     ProcessBuilder command =
         new ProcessBuilder("/bin/sh", NEWER_PEERS.toString(), directory.resolve("peers").toString())
             .redirectErrorStream(true);
@@ -32,7 +34,7 @@ class BuildScriptsIT {
   }
 
   @Test
-  void namesTheTestToolsThatItCannotDownloadAndGoesOn(@TempDir Path directory) throws Exception {
+  void listsTestToolsThatCannotBeDownloadedAndContinues(@TempDir Path directory) throws Exception {
     ProcessBuilder command =
         new ProcessBuilder("../build/unpack-test-tools", directory.resolve("tools").toString())
             .redirectErrorStream(true);
@@ -48,7 +50,7 @@ class BuildScriptsIT {
   }
 
   @Test
-  void shouldKeepWhatItHasFetched(@TempDir Path directory) throws Exception {
+  void keepsAlreadyDownloadedPeers(@TempDir Path directory) throws Exception {
     Files.createDirectory(directory.resolve("etcd-3.5.30"));
     Files.createDirectory(directory.resolve("prometheus-3.5.3"));
 
@@ -64,7 +66,7 @@ class BuildScriptsIT {
     "ETCD_PROBE_PROMETHEUS_DIRS, /nowhere/at/all, has no prometheus",
     "ETCD_PROBE_ETCD_DIRS, target/peers, 'write the whole path, from /'"
   })
-  void shouldRefuseAFolderWithoutTheProgramsBeforeItBuildsAnything(
+  void rejectsInvalidProgramDirectoryBeforeBuilding(
       String variable, String folders, String reason) throws Exception {
     ProcessBuilder command = new ProcessBuilder("../verify").redirectErrorStream(true);
     command.environment().remove("ETCD_PROBE_ETCD_DIRS");
@@ -78,7 +80,7 @@ class BuildScriptsIT {
   }
 
   @Test
-  void shouldReleaseNoImageOfAnotherVersion(@TempDir Path directory) throws Exception {
+  void refusesReleaseWhenDockerfileHasDifferentVersion(@TempDir Path directory) throws Exception {
     Require.programs("git", "mvn");
     Files.copy(Path.of("../release"), directory.resolve("release"));
     Files.writeString(

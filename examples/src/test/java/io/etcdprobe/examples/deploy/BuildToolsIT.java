@@ -14,12 +14,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a clone comes by a JDK and by Maven. Scripts play all that would be fetched. */
+/**
+ * Tests how a clone of the repository finds or downloads a JDK and Maven. Stub scripts replace all downloads.
+ */
 class BuildToolsIT {
 
   private static final Path BUILD = Path.of("../build").toAbsolutePath().normalize();
 
-  /** The shell's arguments are the clone and perhaps the only place where a JDK may be. */
+  /**
+   * The script that selects the tools. Its arguments are the clone and, optionally, the only directory in which to look for a JDK.
+   */
   private static final String TOOLS =
       """
       set -eu
@@ -47,7 +51,7 @@ class BuildToolsIT {
 
   @ParameterizedTest
   @CsvSource({"25.0.3, 3.8.7", "27, 4.0.0", "25, 3.10.1"})
-  void shouldTakeThoseOfTheMachine(String java, String maven) throws Exception {
+  void usesInstalledJdkAndMavenIfNewEnough(String java, String maven) throws Exception {
     Path jdk = jdk(java);
     script(path.resolve("mvn"), "echo Apache Maven " + maven);
 
@@ -57,9 +61,11 @@ class BuildToolsIT {
     assertThat(result.status()).isZero();
   }
 
-  /** Where it lies depends on the machine; at least there is this one. */
+  /**
+   * The machine may have other JDKs, so the test checks only that some JDK is found without a download.
+   */
   @Test
-  void shouldFindAJdkInTheHomeOfTheUser() throws Exception {
+  void findsJdkInUserHome() throws Exception {
     Files.createDirectory(directory.resolve(".jdks"));
     Files.move(jdk("25"), directory.resolve(".jdks/25"));
     script(path.resolve("mvn"), "echo Apache Maven 3.8.7");
@@ -73,7 +79,7 @@ class BuildToolsIT {
 
   @ParameterizedTest
   @CsvSource({"17.0.15, 3.6.3", "21, ''"})
-  void shouldFetchThemWhereThoseOfTheMachineAreTooOld(String java, String maven) throws Exception {
+  void downloadsJdkAndMavenIfInstalledOnesAreTooOld(String java, String maven) throws Exception {
     script(path.resolve("mvn"), "echo Apache Maven " + maven);
 
     Tool.Result result = tools(jdk(java));
@@ -85,7 +91,7 @@ class BuildToolsIT {
   }
 
   @Test
-  void shouldRefuseAJavaHomeWithoutJava() throws Exception {
+  void rejectsJavaHomeWithoutJava() throws Exception {
     ProcessBuilder command = command("sh", "-c", TOOLS, "verify", clone.toString(), "");
     command.environment().put("JAVA_HOME", "/nowhere/at/all");
 
@@ -98,7 +104,7 @@ class BuildToolsIT {
   }
 
   @Test
-  void shouldSayInOneLineThatItCannotFetchAJdkHere() throws Exception {
+  void printsOneLineWhenJdkCannotBeDownloaded() throws Exception {
     ProcessBuilder command =
         command("/bin/sh", BUILD.resolve("jdk").toString(), directory.resolve("jdk").toString());
     script(path.resolve("uname"), "echo x86_64");
@@ -115,7 +121,7 @@ class BuildToolsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "no archive of Maven"})
-  void shouldLeaveNothingOfAMavenThatItCouldNotFetch(String content) throws Exception {
+  void leavesNoFilesAfterFailedMavenDownload(String content) throws Exception {
     Path repository = directory.resolve("repository");
     if (!content.isEmpty()) {
       String version = "3.9.16";
@@ -145,7 +151,7 @@ class BuildToolsIT {
   }
 
   @Test
-  void shouldMakeAProgramStartWithAnOlderGlibc() throws Exception {
+  void patchesProgramToRunOnOlderGlibc() throws Exception {
     Require.programs("cc", "perl");
 
     Tool.Result result = older("__isoc23_strtol");
@@ -155,7 +161,7 @@ class BuildToolsIT {
   }
 
   @Test
-  void shouldNotTouchAProgramThatNeedsWhatIsNewInGlibc() throws Exception {
+  void refusesToPatchProgramThatNeedsNewGlibcFunction() throws Exception {
     Require.programs("cc", "perl");
 
     Tool.Result result = older("strlcpy");
@@ -165,7 +171,9 @@ class BuildToolsIT {
     assertThat(result.status()).isNotZero();
   }
 
-  /** Links a program with a function of glibc 2.38, whichever this machine has, and runs it. */
+  /**
+   * Links a program against a function of glibc 2.38, whatever glibc this machine has. Then patches the program with {@code older-glibc} and runs it.
+   */
   private Tool.Result older(String function) throws Exception {
     return Tool.run(
         "sh",

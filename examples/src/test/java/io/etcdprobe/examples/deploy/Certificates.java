@@ -3,12 +3,16 @@ package io.etcdprobe.examples.deploy;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Self-signed certificates, made by openssl. */
+/**
+ * Creates test certificates with openssl.
+ */
 public final class Certificates {
 
   private Certificates() {}
 
-  /** Makes a key and a certificate for it with this name. */
+  /**
+   * Creates a key and a self-signed certificate for the given name.
+   */
   public static void make(String name, Path key, Path certificate)
       throws IOException, InterruptedException {
     Tool.Result result =
@@ -37,9 +41,9 @@ public final class Certificates {
   }
 
   /**
-   * Makes the certificates of a control-plane node's etcd, called as kubeadm calls them.
+   * Creates the etcd certificates of a control-plane node, with the file names that kubeadm uses.
    *
-   * @param address of the node
+   * @param address the IP address of the node
    */
   static void makeAsKubeadm(Path directory, String address)
       throws IOException, InterruptedException {

@@ -21,10 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The chart's values, the options that it gives to etcd-probe, and the files made from it. */
+/**
+ * Tests the Helm chart's values, the options that it passes to etcd-probe, and the files generated from it.
+ */
 class ChartIT {
 
-  /** Returns values that together use every branch of the templates. */
+  /**
+   * Returns sets of Helm values that together cover every branch of the templates.
+   */
   static List<String> variants() {
     return List.of(
         "distribution=kubeadm,dashboard.enabled=true",
@@ -47,7 +51,7 @@ class ChartIT {
   @Concurrent
   @ParameterizedTest
   @MethodSource("variants")
-  void givesTheSidecarValidOptions(String values, @TempDir Path root) throws Exception {
+  void passesValidOptionsToSidecar(String values, @TempDir Path root) throws Exception {
     Tool.Result result = checked(values, "containers", "10.0.0.1", root);
 
     assertThat(result.status()).as(result.output()).isZero();
@@ -64,7 +68,7 @@ class ChartIT {
 
   @Concurrent
   @Test
-  void allowsOnlySettingsThatTheSidecarHas(@TempDir Path root) throws Exception {
+  void allowsOnlySettingsThatSidecarSupports(@TempDir Path root) throws Exception {
     Map<String, String> texts =
         Map.of(
             "metrics-endpoints",
@@ -92,7 +96,7 @@ class ChartIT {
 
   @Concurrent
   @Test
-  void logsOneLineAboutWhatIsMissingOnTheNode(@TempDir Path root) throws Exception {
+  void logsOneLineForMissingFileOnNode(@TempDir Path root) throws Exception {
     List<String> arguments = prepare("", "initContainers", root);
     Path key = root.resolve("host/etc/kubernetes/pki/etcd/healthcheck-client.key");
     Path member = root.resolve("host/var/lib/etcd/member");
@@ -111,7 +115,7 @@ class ChartIT {
 
   @Concurrent
   @Test
-  void refusesToMeasureAnotherDiskThanEtcds(@TempDir Path root) throws Exception {
+  void rejectsProbeDirOnDifferentDiskThanEtcd(@TempDir Path root) throws Exception {
     List<String> arguments = prepare("", "initContainers", root);
     Files.createDirectories(root.resolve("var/lib/etcd-probe"));
     Path wal = Files.createDirectories(root.resolve("host/var/lib/etcd/member/wal"));
@@ -162,22 +166,24 @@ class ChartIT {
           mode=static-pod,dashboard.enabled=true                    | a single file
           mode=kubeadm-patch,attribution.enabled=true               | Use mode=static-pod
           """)
-  void rejectsWrongValues(String values, String message) throws Exception {
+  void rejectsInvalidValues(String values, String message) throws Exception {
     Tool.Result result = Helm.template(values);
 
     assertThat(result.output()).contains(message);
     assertThat(result.status()).isOne();
   }
 
-  /** YAML reads on and off without quotes as booleans. */
+  /**
+   * YAML parses an unquoted {@code on} or {@code off} as a boolean.
+   */
   @Test
-  void takesBooleansAsProtectionModes() throws Exception {
+  void acceptsBooleansAsProtectionModes() throws Exception {
     assertThat(Helm.render("protection.mode=true")).contains("--protect=on", "--state-dir=");
     assertThat(Helm.render("protection.mode=false")).doesNotContain("--protect");
   }
 
   @Test
-  void movesClustersOnlyToANewFleetPod() throws Exception {
+  void movesClustersOnlyToNewPodWhenFleetScalesUp() throws Exception {
     Map<String, String> before = shards(3);
     Map<String, String> after = shards(4);
 
@@ -188,7 +194,7 @@ class ChartIT {
   }
 
   @Test
-  void hasTheVersionOfTheImage() throws IOException {
+  void chartVersionMatchesImageVersion() throws IOException {
     JsonNode chart = Yaml.read(Helm.CHART.resolve("Chart.yaml"));
 
     assertThat(chart.path("version")).isEqualTo(chart.path("appVersion"));
@@ -196,13 +202,15 @@ class ChartIT {
         .contains("ARG VERSION=" + chart.path("appVersion").asText());
   }
 
-  /** Helm packages only files inside the chart, so it has copies. */
+  /**
+   * Helm packages only files inside the chart, so the chart contains copies of the rules and the dashboard.
+   */
   @ParameterizedTest
   @CsvSource({
     "prometheus/alerts.rules.yml, alerts.rules.yml",
     "grafana/etcd-probe.json, dashboard.json"
   })
-  void hasCurrentCopies(Path source, String copy) throws IOException {
+  void containsUpToDateCopiesOfRulesAndDashboard(Path source, String copy) throws IOException {
     assertGenerated(Helm.CHART.resolve("files").resolve(copy), Files.readString(source));
   }
 
@@ -212,7 +220,7 @@ class ChartIT {
     "static-pod, static-pod/etcd-probe.yaml",
     "kubeadm-patch, kubeadm-patches/etcd+strategic.yaml"
   })
-  void rendersThePlainManifests(String mode, String file) throws Exception {
+  void plainManifestsMatchRenderedChart(String mode, String file) throws Exception {
     Tool.Result result = Helm.template("mode=" + mode, "--no-hooks");
     assertThat(result.status()).as(result.output()).isZero();
 
@@ -222,7 +230,9 @@ class ChartIT {
             .formatted(mode, result.output().replaceFirst("---\n# Source: .*\n", "").strip()));
   }
 
-  /** Rewrites a file that differs from the text, and then fails. */
+  /**
+   * Checks that a generated file has the expected text. If not, it rewrites the file and fails the test.
+   */
   private static void assertGenerated(Path file, String text) throws IOException {
     boolean current = Files.exists(file) && Files.readString(file).equals(text);
     if (!current) {
@@ -231,7 +241,9 @@ class ChartIT {
     assertThat(current).as("%s was rewritten; review it with git diff", file).isTrue();
   }
 
-  /** Returns the Deployment of each of 60 clusters. Fails if one is in two Deployments. */
+  /**
+   * Maps each of 60 clusters to the Deployment that watches it. Fails if a cluster is in two Deployments.
+   */
   private static Map<String, String> shards(int replicas) throws Exception {
     String clusters =
         IntStream.range(0, 60)
@@ -260,8 +272,7 @@ class ChartIT {
   }
 
   /**
-   * Returns a container's arguments with their paths below {@code root}, and creates the
-   * certificates and configuration files that the kubelet would mount there.
+   * Returns a container's arguments, with their paths moved under {@code root}. Also creates the certificates and configuration files that the kubelet would mount there.
    */
   private static List<String> prepare(String values, String containers, Path root)
       throws Exception {

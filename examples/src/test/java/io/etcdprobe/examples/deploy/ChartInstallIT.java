@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs the chart on a real API server without nodes and without the Prometheus operator. */
+/**
+ * Installs the chart on a real API server that has no nodes and no Prometheus operator.
+ */
 class ChartInstallIT {
 
   @TempDir private static Path directory;
@@ -52,7 +54,7 @@ class ChartInstallIT {
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + certificate,
                 "--service-account-signing-key-file=" + key,
-                // No controller creates the default service account.
+                // No controller runs here to create the default service account.
                 "--disable-admission-plugins=ServiceAccount")
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
@@ -90,7 +92,7 @@ class ChartInstallIT {
   }
 
   @Test
-  void acceptsEveryObject() throws Exception {
+  void apiServerAcceptsEveryObject() throws Exception {
     StringBuilder all = new StringBuilder(Files.readString(Path.of("kubernetes/daemonset.yaml")));
     for (String values : ChartIT.variants()) {
       all.append('\n').append(Helm.render(values));
@@ -123,7 +125,7 @@ class ChartInstallIT {
   }
 
   @Test
-  void explainsAPodSecurityRefusal() throws Exception {
+  void explainsRejectionByPodSecurity() throws Exception {
     enforce("baseline");
 
     assertThat(passed(install("baseline", "")))
@@ -140,13 +142,15 @@ class ChartInstallIT {
   }
 
   @Test
-  void refusesWhatTheClusterCannotRun() throws Exception {
+  void rejectsValuesThatClusterCannotRun() throws Exception {
     assertThat(install("refused", Helm.OPERATOR).output())
         .contains("needs the Prometheus operator");
     assertThat(install("refused", "mode=static-pod").output()).contains("Use `helm template`");
   }
 
-  /** Creates a namespace that enforces the Pod Security level and has its name. */
+  /**
+   * Creates a namespace that enforces the given Pod Security level and is named after it.
+   */
   private static void enforce(String level) throws Exception {
     passed(kubectl("create", "namespace", level));
     passed(kubectl("label", "namespace", level, "pod-security.kubernetes.io/enforce=" + level));

@@ -14,13 +14,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the launcher in a clone, which compiles first. A script stands in for Maven. */
+/**
+ * Tests the launcher in a clone of the repository, where it builds the program before running it. A stub script replaces Maven.
+ */
 class CloneIT {
 
-  /** An unused user id. */
+  /**
+   * An unused user ID.
+   */
   private static final int USER = 61_234;
 
-  /** Prints what Maven prints and leaves the jars where it leaves them. */
+  /**
+   * A stub that prints Maven's usual output and creates the jars where Maven would.
+   */
   private static final String MAVEN =
       """
       #!/bin/sh
@@ -68,7 +74,7 @@ class CloneIT {
   }
 
   @Test
-  void dropsTheCopyOfADeletedResourceAndKeepsTheClasses() throws Exception {
+  void removesStaleCopyOfDeletedResourceAndKeepsClasses() throws Exception {
     Path classes = Files.createDirectories(clone.resolve("probe-core/target/quick/classes"));
     Path resource = Files.createFile(classes.resolve("deleted.css"));
     Path compiled = Files.createFile(classes.resolve("Kept.class"));
@@ -89,7 +95,7 @@ class CloneIT {
         "touch $out/truncated; kill -KILL $$ # the build failed. See",
         "touch $out/truncated; kill -INT 0 # the build was interrupted."
       })
-  void reportsAFailedBuildInOneLineAndWorksTheNextTime(String fault, String message)
+  void reportsFailedBuildInOneLineAndSucceedsNextTime(String fault, String message)
       throws Exception {
     Path file = Files.writeString(directory.resolve("fault"), fault);
 
@@ -105,7 +111,7 @@ class CloneIT {
   }
 
   @Test
-  void shouldSayInOneLineThatItCannotWriteWhereItBuilds() throws Exception {
+  void printsOneLineWhenBuildDirectoryIsNotWritable() throws Exception {
     Path lock = Files.createDirectories(clone.resolve("probe-cli/target/.build-lock"));
 
     Tool.Result result = start();
@@ -118,7 +124,7 @@ class CloneIT {
   }
 
   @Test
-  void shouldGiveWhatRootHasBuiltToTheOwnerOfTheClone() throws Exception {
+  void givesFilesBuiltByRootToOwnerOfClone() throws Exception {
     Require.root();
     Files.setAttribute(clone, "unix:uid", USER);
 

@@ -11,14 +11,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sidecar accepts the systemd unit's configuration. {@link ChartIT} checks the chart's. */
+/**
+ * Checks that the sidecar accepts the configuration of the systemd unit. {@link ChartIT} checks the configuration of the chart.
+ */
 class ConfigurationIT {
 
   @TempDir private Path directory;
 
   @Concurrent
   @Test
-  void shouldBeTakenByTheSidecar() throws Exception {
+  void sidecarAcceptsExampleConfiguration() throws Exception {
     String withProtection =
         Files.readString(Path.of("systemd/probe.yaml"))
             .replaceAll("(?m)^# (protect|state-dir): ", "$1: ");
@@ -34,7 +36,7 @@ class ConfigurationIT {
 
   @Concurrent
   @Test
-  void shouldBeRefusedWithAKeyThatTheSidecarDoesNotKnow() throws Exception {
+  void sidecarRejectsUnknownKey() throws Exception {
     Tool.Result result =
         checked(
             Files.readString(Path.of("systemd/probe.yaml")).replace("probe-dir", "probe-folder"));
@@ -45,7 +47,7 @@ class ConfigurationIT {
 
   @Concurrent
   @Test
-  void shouldNameOnlyVariablesThatTheSidecarTakes() throws Exception {
+  void sidecarAcceptsExampleEnvironmentVariables() throws Exception {
     Map<String, String> variables = new TreeMap<>();
     for (String line : Files.readAllLines(Path.of("systemd/etcd-probe.env"))) {
       if (line.startsWith("# ETCD_PROBE_")) {
@@ -73,7 +75,8 @@ class ConfigurationIT {
     Path certificate = directory.resolve("client.crt");
     Certificates.make("etcd-probe", key, certificate);
     Path file = directory.resolve("probe.yaml");
-    // The files exist only on the node. This test does not need their content.
+    // Replace the certificate paths, because those files exist only on a real node. Any valid
+    // certificate works here.
     Files.writeString(
         file,
         configuration

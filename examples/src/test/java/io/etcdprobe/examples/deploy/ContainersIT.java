@@ -28,18 +28,26 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The images, built by podman, beside real members. */
+/**
+ * Builds the container images with podman and runs them against real members.
+ */
 class ContainersIT {
 
-  /** The image that the manifests name. */
+  /**
+   * The sidecar image that the manifests refer to.
+   */
   private static final String SIDECAR = "registry.example.com/etcd-probe:0.1.0";
 
-  /** The image that kubeadm's manifest names. */
+  /**
+   * The etcd image that kubeadm's manifest refers to.
+   */
   private static final String ETCD = "registry.k8s.io/etcd:3.5.16-0";
 
   private static final int USER = 65532;
 
-  /** The node's address. The manifest of kubeadm has 10.0.0.1. */
+  /**
+   * The node's address in this test. It replaces 10.0.0.1 in kubeadm's manifest.
+   */
   private static final String NODE = "127.0.0.2";
 
   private static final String PROBES = "etcd_probe_disk_probe_state{state=\"running\",} 1.0";
@@ -90,7 +98,7 @@ class ContainersIT {
   }
 
   @Test
-  void shouldMeasureADisk() throws Exception {
+  void toolImageMeasuresDisk() throws Exception {
     Path mounted = mounted();
 
     start("tool", "tool", mounted, "disk", "--duration=1s", "/mounted");
@@ -101,7 +109,7 @@ class ContainersIT {
   }
 
   @Test
-  void shouldWatchAMemberAndProbeItsDisk() throws Exception {
+  void sidecarImageWatchesMemberAndProbesItsDisk() throws Exception {
     watch(
         SIDECAR,
         List.of("--config=/mounted/one.yaml", "--probe-dir=/mounted"),
@@ -110,7 +118,7 @@ class ContainersIT {
   }
 
   @Test
-  void shouldWatchManyClusters() throws Exception {
+  void fleetImageWatchesClustersFromDirectory() throws Exception {
     watch(
         "fleet",
         List.of("--fleet=/mounted"),
@@ -137,7 +145,7 @@ class ContainersIT {
   }
 
   @Test
-  void shouldWatchAsAStaticPodBesideTheEtcdOfKubeadm() throws Exception {
+  void runsAsStaticPodAlongsideKubeadmEtcd() throws Exception {
     watchNode(
         "etcd-probe",
         Files.readString(KubernetesIT.ETCD_POD),
@@ -145,23 +153,26 @@ class ContainersIT {
   }
 
   @Test
-  void shouldWatchInThePodOfTheEtcdOfKubeadm() throws Exception {
+  void runsInsideKubeadmEtcdPod() throws Exception {
     watchNode("etcd", KubernetesIT.etcdWithSidecar());
   }
 
   /**
-   * @param pod the one with the sidecar
-   * @param manifests of the node's pods
+   * Starts the pods of a simulated node and checks that the sidecar reports metrics and stops cleanly.
+   *
+   * @param pod the name of the pod that contains the sidecar
+   * @param manifests the manifests of the node's pods
    */
   private static void watchNode(String pod, String... manifests) throws Exception {
     Path node = Files.createTempDirectory(directory, "node");
-    // The static pod expects an etcd that has run before.
+    // The static pod expects that etcd has already created its data directory.
     Path data = node.resolve("var/lib/etcd");
     Files.createDirectories(data.resolve("member"));
     Files.createDirectories(node.resolve("sys/fs/cgroup"));
     Certificates.makeAsKubeadm(
         Files.createDirectories(node.resolve("etc/kubernetes/pki/etcd")), NODE);
-    // The ports of etcd and of the sidecar may be taken here.
+    // Use free ports, because the default ports of etcd and the sidecar may be in use on this
+    // machine.
     Map<String, Integer> ports = new HashMap<>();
     for (String manifest : manifests) {
       podman.play(
@@ -185,14 +196,18 @@ class ContainersIT {
     assertThat(data).isDirectoryNotContaining(file -> !file.endsWith("member"));
   }
 
-  /** A directory of the images' user. */
+  /**
+   * Creates a directory that is owned by the user that the images run as.
+   */
   private static Path mounted() throws IOException {
     Path mounted = Files.createTempDirectory(directory, "mounted");
     Files.setAttribute(mounted, "unix:uid", USER);
     return mounted;
   }
 
-  /** Starts a container as examples/docker/README.md does. */
+  /**
+   * Starts a container with the options shown in examples/docker/README.md.
+   */
   private static void start(String name, String image, Path mounted, String... arguments)
       throws Exception {
     List<String> command =

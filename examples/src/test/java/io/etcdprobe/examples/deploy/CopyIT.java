@@ -7,21 +7,23 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The distribution, if a copy has lost a part of it. */
+/**
+ * Tests how the distribution behaves when its startup caches are stale after a copy or an upgrade.
+ */
 class CopyIT {
 
   private static final String COMPLAINT = "startup cache ";
 
   @Test
-  void shouldSayThatACopyWithoutItsTimesIsTheLarger(@TempDir Path directory) throws Exception {
+  void warnsAboutStartupCacheWhenCopyLostTimestamps(@TempDir Path directory) throws Exception {
     Path distribution = Tool.distribution();
     Path faithful = copied("-a", distribution, directory.resolve("faithful"));
     Path careless = copied("-r", distribution, directory.resolve("careless"));
 
     assertThat(output(faithful, directory))
         .contains("ended with 0")
-        // If the JVM cannot read a line of sidecar.compile, it says so on standard output, where
-        // events go.
+        // The JVM reports invalid lines of sidecar.compile on standard output, which would mix with
+        // the events.
         .doesNotContain(COMPLAINT, "CompileCommand");
     assertThat(output(careless, directory))
         .contains(
@@ -31,7 +33,7 @@ class CopyIT {
   }
 
   @Test
-  void shouldReplaceTheCachesOfAnOlderArchive(@TempDir Path directory) throws Exception {
+  void unpackingReplacesCachesOfOlderBuild(@TempDir Path directory) throws Exception {
     Path distribution = Tool.distribution();
 
     Tool.Result result =
@@ -49,7 +51,7 @@ class CopyIT {
             ImageIT.archive(distribution).toString(),
             directory.resolve(distribution.getFileName()).toString());
 
-    // The JVM says nothing about empty ones.
+    // The JVM prints no warning for empty cache files.
     assertThat(result.output()).startsWith("etcd-probe 0.1.0").hasLineCount(1);
     assertThat(result.status()).isZero();
   }

@@ -29,7 +29,9 @@ class DashboardIT {
 
   private static final int COLUMNS = 24;
 
-  /** The panels that Grafana has without a plugin. */
+  /**
+   * The panel types that Grafana supports without a plugin.
+   */
   private static final Set<String> PANELS =
       Set.of("bargauge", "heatmap", "row", "stat", "state-timeline", "table", "timeseries");
 
@@ -55,7 +57,7 @@ class DashboardIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void shouldShowSomethingInEveryPanelOfASidecarInTrouble(
+  void everyPanelShowsDataForSidecarWithProblems(
       PrometheusRelease release, @TempDir Path directory) throws Exception {
     try (SidecarPage page = new SidecarPage();
         PrometheusServer prometheus = scraping(release, page, directory)) {
@@ -88,7 +90,7 @@ class DashboardIT {
   }
 
   @Test
-  void shouldAskOnlyForMetricsAndLabelsOfTheCatalogue() {
+  void queriesOnlyMetricsAndLabelsFromCatalog() {
     Set<String> asked = new TreeSet<>();
     for (String expression : expressions()) {
       Matcher metric = METRIC.matcher(expression);
@@ -99,7 +101,8 @@ class DashboardIT {
     }
 
     assertThat(series()).containsAll(asked);
-    // The dashboard shows every series, except those that a table or another metric shows.
+    // The dashboard must use every metric, except those whose information a table or another metric
+    // already shows.
     Set<String> unused = new TreeSet<>();
     for (MetricCatalog metric : MetricCatalog.values()) {
       if (asked.stream().noneMatch(name -> name.startsWith(metric.metric()))) {
@@ -117,7 +120,7 @@ class DashboardIT {
   }
 
   @Test
-  void shouldLayItsPanelsOutWithoutOverlap() {
+  void panelsDoNotOverlap() {
     Set<Integer> ids = new TreeSet<>();
     Set<String> cells = new TreeSet<>();
     for (JsonNode panel : dashboard.path("panels")) {
@@ -137,7 +140,7 @@ class DashboardIT {
   }
 
   @Test
-  void shouldTakeItsDataSourceFromAVariable() {
+  void takesDataSourceFromVariable() {
     List<String> variables = new ArrayList<>();
     dashboard.path("templating").path("list").forEach(v -> variables.add(v.path("name").asText()));
     assertThat(variables).containsExactly("datasource", "job", "cluster", "instance", "member");
@@ -158,9 +161,11 @@ class DashboardIT {
     }
   }
 
-  /** Targets may have a label with the name of their cluster. */
+  /**
+   * Scrape targets may have a cluster label, so every selector must filter on it.
+   */
   @Test
-  void shouldShowNothingOfAnotherCluster() {
+  void filtersEveryQueryByCluster() {
     assertThat(expressions())
         .filteredOn(expression -> !expression.endsWith("}, cluster)"))
         .flatMap(
@@ -170,7 +175,7 @@ class DashboardIT {
   }
 
   @Test
-  void shouldAlertOnlyOnMetricsAndLabelsOfTheCatalogue() {
+  void alertsUseOnlyMetricsAndLabelsFromCatalog() {
     Set<String> known = series();
     for (JsonNode rule : Rules.all()) {
       String expression = rule.path("expr").asText();
@@ -182,7 +187,9 @@ class DashboardIT {
     }
   }
 
-  /** Prometheus 3 stores the histograms as native ones. */
+  /**
+   * Starts a Prometheus that scrapes the page. Prometheus 3 is configured to store native histograms.
+   */
   private static PrometheusServer scraping(
       PrometheusRelease release, SidecarPage page, Path directory) throws Exception {
     boolean nativeOnes = !release.version().startsWith("2.");
@@ -209,7 +216,9 @@ class DashboardIT {
     }
   }
 
-  /** Every query, by panel. */
+  /**
+   * Returns all queries, keyed by panel title and query ID.
+   */
   private Map<String, JsonNode> targets() {
     Map<String, JsonNode> targets = new LinkedHashMap<>();
     for (JsonNode panel : dashboard.path("panels")) {
@@ -234,7 +243,9 @@ class DashboardIT {
     return expressions;
   }
 
-  /** The query as Grafana would send it. */
+  /**
+   * Fills in the dashboard variables of a query, as Grafana would.
+   */
   private static String filled(String expression) {
     return expression
         .replace("$__rate_interval", "1m")
@@ -244,7 +255,9 @@ class DashboardIT {
         .replace("$member", ".*");
   }
 
-  /** The names of all series that a scrape can have. */
+  /**
+   * Returns the names of all series that a scrape can contain.
+   */
   private static Set<String> series() {
     Set<String> names = new TreeSet<>();
     for (MetricCatalog metric : MetricCatalog.values()) {
@@ -253,7 +266,7 @@ class DashboardIT {
           names.add(metric.metric() + part);
         }
       }
-      // A native histogram has the name alone.
+      // A native histogram uses the metric name without a suffix.
       names.add(metric.metric());
     }
     return names;

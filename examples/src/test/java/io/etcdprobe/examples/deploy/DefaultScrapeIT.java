@@ -16,15 +16,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the unmodified {@code prometheus.yml} against a sidecar without options. Everything runs in
- * its own network and PID namespaces, where the default ports are free and there is only one etcd.
+ * Runs the unmodified {@code prometheus.yml} against a sidecar with default options. Everything runs in separate network and PID namespaces, where the default ports are free and there is only one etcd.
  */
 @Timeout(180)
 class DefaultScrapeIT {
 
   private static final int FIRST_PORT = 9090;
 
-  /** Takes a directory, the program, the first port and the Prometheus servers. */
+  /**
+   * The script that starts all processes. Its arguments are a directory, the etcd-probe executable, the first port and the Prometheus executables.
+   */
   private static final String SCRIPT =
       """
       directory=$1 probe=$2 port=$3
@@ -40,14 +41,16 @@ class DefaultScrapeIT {
       wait
       """;
 
-  /** Has the runbook's URL once the rules have seen a sidecar that monitors m1 and its disk. */
+  /**
+   * A query that returns the runbook URL once the rules have seen a sidecar that monitors m1 and its disk.
+   */
   private static final String READY =
       "etcd_probe:runbook:info and on () cluster:etcd_probe_sidecars:count == 1"
           + " and on () etcd_probe_local_member_info{member='m1'}"
           + " and on () etcd_probe_disk_samples_total > 0";
 
   @Test
-  void scrapesASidecarWithoutOptions(@TempDir(factory = MemoryDirectory.class) Path directory)
+  void scrapesSidecarWithDefaultOptions(@TempDir(factory = MemoryDirectory.class) Path directory)
       throws Exception {
     Require.root();
     Require.programs("etcd", "ip", "unshare", "nsenter", "curl");
@@ -81,7 +84,7 @@ class DefaultScrapeIT {
     } finally {
       List<ProcessHandle> init = namespaces.children().toList();
       namespaces.destroyForcibly().waitFor();
-      // The first process of a PID namespace exits after all others.
+      // Wait for PID 1 of the namespace, which exits after all its other processes.
       init.forEach(process -> process.onExit().join());
     }
   }

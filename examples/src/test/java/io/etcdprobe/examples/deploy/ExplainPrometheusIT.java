@@ -24,13 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code explain --prometheus} with real servers, which have two clusters with the same names. */
+/**
+ * Tests {@code explain --prometheus} against real Prometheus servers that hold two clusters with the same member names.
+ */
 class ExplainPrometheusIT {
 
   private static final int STEP = 30;
   private static final int SECONDS = 1_800;
 
-  /** The disk of prod's leader stalls then. */
+  /**
+   * The second at which the leader's disk stalls in the prod cluster.
+   */
   private static final int STALL = 900;
 
   @TempDir Path directory;
@@ -114,7 +118,7 @@ class ExplainPrometheusIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void shouldExplainOneClusterOfSeveral(PrometheusRelease release) throws Exception {
+  void explainsSelectedClusterOfSeveral(PrometheusRelease release) throws Exception {
     long begin = System.currentTimeMillis() / 1000 - 7_200;
     Path metrics = Files.writeString(directory.resolve("metrics.om"), metrics(begin));
     Tool.Result loaded =

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code fleet.yml} with two etcd-probes, a pair of Prometheus servers and real clusters. */
+/**
+ * Tests {@code fleet.yml} with two etcd-probe processes, two Prometheus servers and real clusters.
+ */
 @Timeout(180)
 class FleetShardsIT {
 
@@ -34,7 +36,7 @@ class FleetShardsIT {
   @TempDir Path directory;
 
   @Test
-  void shouldSpreadClustersOverProbesAndCountEachOnce() throws Exception {
+  void spreadsClustersAcrossProbesAndCountsEachOnce() throws Exception {
     Require.programs("etcd");
     PrometheusRelease release = PrometheusRelease.all().getFirst();
     try (Cleanup cleanup = new Cleanup("fleet")) {
@@ -66,7 +68,9 @@ class FleetShardsIT {
     }
   }
 
-  /** To how many of two etcd-probes Prometheus sends these: hashmod takes the end of the MD5. */
+  /**
+   * Returns how many of the two etcd-probe shards get at least one of the targets. Prometheus's hashmod uses the last bytes of the MD5 hash.
+   */
   private static long shards(List<String> targets) throws NoSuchAlgorithmException {
     Set<Integer> shards = new TreeSet<>();
     for (String target : targets) {
@@ -76,7 +80,9 @@ class FleetShardsIT {
     return shards.size();
   }
 
-  /** The example's text, quicker and with our files. */
+  /**
+   * Returns the example configuration, with shorter intervals and the paths of this test.
+   */
   private String configuration(List<String> members) throws IOException {
     StringBuilder targets = new StringBuilder();
     for (int i = 0; i < members.size(); i++) {
@@ -114,7 +120,9 @@ class FleetShardsIT {
     cleanup.own(() -> Cleanup.end(probe));
   }
 
-  /** The clusters with a status, with their recorded labels. */
+  /**
+   * Returns the labels of each cluster that is reported by exactly one etcd-probe.
+   */
   private static Set<String> clusters(PrometheusServer server) {
     Set<String> found = new TreeSet<>();
     try {
@@ -126,7 +134,9 @@ class FleetShardsIT {
     }
   }
 
-  /** The etcd-probes that judge clusters for a Prometheus. */
+  /**
+   * Returns the addresses of the etcd-probe processes from which a Prometheus server scrapes clusters.
+   */
   private static Set<String> probes(PrometheusServer server) throws IOException {
     Set<String> found = new TreeSet<>();
     for (JsonNode target : server.answer("/api/v1/targets").at("/data/activeTargets")) {

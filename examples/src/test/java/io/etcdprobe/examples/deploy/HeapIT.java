@@ -11,32 +11,37 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sidecar with a heap that is too small. */
+/**
+ * Tests the sidecar with a heap that is too small.
+ */
 class HeapIT {
 
   /**
-   * The exit status after SIGKILL. Status 3 would be wrong: systemd is told not to restart what
-   * ends with it.
+   * The exit status after SIGKILL. Status 3 would be wrong here, because the systemd unit does not restart after status 3.
    */
   private static final int KILLED = 128 + 9;
 
   private static final int PATIENCE_SECONDS = 90;
 
-  /** Heaps from too small for the start up to more than the sidecar has. */
+  /**
+   * The smallest heap to try. It is too small for startup, and the sizes go up from here to the sidecar's normal heap size.
+   */
   private static final int SMALLEST_MIB = 10;
 
   private static final int LARGEST_MIB = 24;
 
-  /** More members than any cluster has. A minute of answers is kept for each. */
+  /**
+   * More members than any real cluster has. The sidecar keeps one minute of responses for each, which fills the heap.
+   */
   private static final int MEMBERS = 250;
 
   @Test
-  void shouldEndWithAReasonAndLeaveNothingToTheNext(@TempDir Path directory) throws Exception {
+  void reportsOutOfMemoryAndNextRunCleansUpLeftovers(@TempDir Path directory) throws Exception {
     Path probed = Files.createDirectory(directory.resolve("probed"));
 
     Tool.Result ended = run(SMALLEST_MIB, probed, directory);
     for (int heap = SMALLEST_MIB + 1; heap <= LARGEST_MIB && names(probed).isEmpty(); heap++) {
-      // The heap was used up before the probe had begun.
+      // The heap ran out before the disk probe started, so retry with a larger one.
       assertThat(ended.output()).contains("OutOfMemoryError");
       ended = run(heap, probed, directory);
     }
@@ -88,7 +93,9 @@ class HeapIT {
         .collect(Collectors.joining(","));
   }
 
-  /** The distribution with another heap limit for the sidecar. */
+  /**
+   * Creates a copy of the launcher with a different heap limit for the sidecar, and returns its path.
+   */
   private static Path withHeap(String most, Path directory) throws IOException {
     Path distribution = Tool.distribution();
     Files.createDirectories(directory.resolve("bin"));

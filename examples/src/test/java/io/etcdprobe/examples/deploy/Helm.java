@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Runs Helm on the chart. Values are given as for {@code --set}. */
+/**
+ * Runs Helm on the chart. Values use the syntax of {@code --set}.
+ */
 final class Helm {
 
   static final Path CHART = Path.of("../chart");
@@ -32,7 +34,9 @@ final class Helm {
 
   private Helm() {}
 
-  /** Returns all manifests, with those of {@code helm test}, for a cluster with the operator. */
+  /**
+   * Renders all manifests, including those of {@code helm test}, for a cluster that has the Prometheus operator.
+   */
   static String render(String values) throws Exception {
     String text = RENDERED.get(values);
     if (text == null) {

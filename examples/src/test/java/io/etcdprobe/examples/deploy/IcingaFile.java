@@ -11,7 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The commands of a configuration of Icinga 2, as far as ours uses its language. */
+/**
+ * Parses the commands in an Icinga 2 configuration file. It supports only the syntax that the example configuration uses.
+ */
 final class IcingaFile {
 
   private static final Pattern CONSTANT = Pattern.compile("(?m)^const (\\w+) = \"(.*)\"$");
@@ -31,9 +33,9 @@ final class IcingaFile {
   }
 
   /**
-   * The words of the command line of a service.
+   * Returns the command line that Icinga would run for a service.
    *
-   * @param host its variables, which Icinga takes where the service has none of the name
+   * @param host the host's variables, which apply unless the service has a variable of the same name
    */
   List<String> commandOf(String service, Map<String, String> host) {
     String applied = block("apply Service \"" + service + "\" {");

@@ -22,13 +22,15 @@ class ImageIT {
   private static final Path LAUNCHER = Path.of("../probe-cli/src/dist/bin/etcd-probe");
   private static final String HOME = "/opt/etcd-probe";
 
-  /** The libraries of glibc that the base image has; none that would need another base image. */
+  /**
+   * Matches the glibc libraries in the base image. A dependency on any other library would require a different base image.
+   */
   private static final Pattern GLIBC =
       Pattern.compile(
           "(libc|libm|libdl|libpthread|librt|libresolv)\\.so\\.\\d+|ld-linux.*|linux-vdso.*");
 
   @Test
-  void shouldBeAFileThatDockerTakes() throws IOException {
+  void dockerfileUsesValidInstructionsAndExpectedStages() throws IOException {
     List<String> instructions = instructions();
     List<String> known =
         List.of(
@@ -50,12 +52,12 @@ class ImageIT {
         .contains("USER 65532:65532", "STOPSIGNAL SIGTERM");
     assertThat(images())
         .containsExactly("debian:13-slim", "gcr.io/distroless/base-debian13:nonroot");
-    // The stages on the second base image have no shell to run anything.
+    // The distroless base image has no shell, so its stages cannot use RUN.
     assertThat(
             instructions.subList(
                 instructions.indexOf(from("gcr.io/distroless")), instructions.size()))
         .noneMatch(line -> line.startsWith("RUN "));
-    // The stage that is built if no target is named.
+    // The last stage is the one that Docker builds when no target is given.
     assertThat(instructions)
         .filteredOn(line -> line.startsWith("FROM "))
         .last()
@@ -63,7 +65,7 @@ class ImageIT {
   }
 
   @Test
-  void shouldSetTheEnvironmentThatTheLauncherSets() throws IOException {
+  void setsSameEnvironmentAsLauncher() throws IOException {
     Matcher exported =
         Pattern.compile("(?m)^\\s*export (\\S+=\\S+)$").matcher(Files.readString(LAUNCHER));
     List<String> environment = new ArrayList<>();
@@ -76,7 +78,7 @@ class ImageIT {
   }
 
   @Test
-  void shouldRunOnGlibcAloneWithoutShellAndWithoutRoot(@TempDir Path directory) throws Exception {
+  void runsWithOnlyGlibcAndWithoutShellOrRoot(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("unshare", "setpriv", "ldd");
     assumeFalse(
@@ -148,14 +150,18 @@ class ImageIT {
     }
   }
 
-  /** The archive of the distribution. */
+  /**
+   * Returns the path of the distribution's tar.gz archive.
+   */
   static Path archive(Path distribution) {
     Path archive = distribution.getParent().resolveSibling(distribution.getFileName() + ".tar.gz");
     Require.that(Files.exists(archive), "" + archive.getFileName());
     return archive;
   }
 
-  /** The shared libraries that the runtime is linked with, and the loader. */
+  /**
+   * Returns the system libraries that the Java runtime links against, including the dynamic loader.
+   */
   static List<String> libraries(Path distribution) throws Exception {
     List<String> command = new ArrayList<>(List.of("ldd"));
     command.add(distribution.resolve("runtime/bin/java").toString());
@@ -177,7 +183,9 @@ class ImageIT {
     return libraries.stream().distinct().toList();
   }
 
-  /** The program that a stage starts, as shell text. */
+  /**
+   * Returns the entry point of a Dockerfile stage as a shell command.
+   */
   private static String entryPoint(String stage) throws IOException {
     List<String> instructions = instructions();
     String line =
@@ -195,7 +203,9 @@ class ImageIT {
     return from("ENV ").substring("ENV ".length());
   }
 
-  /** The first instruction that begins with this text, or is a FROM of an image that does. */
+  /**
+   * Returns the first instruction that starts with the given text, or with {@code FROM} and that text.
+   */
   private static String from(String start) throws IOException {
     return instructions().stream()
         .filter(line -> line.startsWith(start) || line.startsWith("FROM " + start))
@@ -203,7 +213,9 @@ class ImageIT {
         .orElseThrow();
   }
 
-  /** The images that come from elsewhere. */
+  /**
+   * Returns the external base images that the Dockerfile uses.
+   */
   static List<String> images() throws IOException {
     return instructions().stream()
         .filter(line -> line.matches("FROM [^ ]+[:/].*"))
@@ -211,7 +223,9 @@ class ImageIT {
         .toList();
   }
 
-  /** The instructions, each on one line, without comments. */
+  /**
+   * Returns the Dockerfile's instructions, one per line and without comments.
+   */
   private static List<String> instructions() throws IOException {
     return Files.readString(DOCKERFILE)
         .replaceAll("(?m)^#.*\n", "")

@@ -43,7 +43,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KubernetesIT {
 
-  /** The pod of etcd as kubeadm makes it. */
+  /**
+   * The etcd pod manifest that kubeadm generates.
+   */
   static final Path ETCD_POD =
       Path.of("src/test/resources/io/etcdprobe/examples/deploy/kubeadm-etcd.yaml");
 
@@ -60,7 +62,7 @@ class KubernetesIT {
           "Service", Service.class);
 
   /**
-   * Refuses fields that the API does not know. The model's classes would accept and ignore them.
+   * A mapper that rejects fields that the Kubernetes API does not know. By default, the model classes would accept and ignore them.
    */
   private static final ObjectMapper STRICT =
       JsonMapper.builder()
@@ -88,7 +90,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldRefuseAFieldThatTheApiDoesNotKnow() throws IOException {
+  void strictMapperRejectsUnknownField() throws IOException {
     String pod =
         Files.readString(DIRECTORY.resolve("static-pod/etcd-probe.yaml"))
             .replace("runAsUser", "runAsUsr");
@@ -98,7 +100,7 @@ class KubernetesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", Helm.PASSWORD, Helm.NONROOT, Helm.CUSTOM, "protection.mode=on"})
-  void shouldReferToWhatIsThere(String values) throws Exception {
+  void volumesLabelsAndPortsReferToExistingDefinitions(String values) throws Exception {
     List<HasMetadata> objects = built(values);
     DaemonSet daemonSet = the(DaemonSet.class, objects);
     PodSpec pod = daemonSet.getSpec().getTemplate().getSpec();
@@ -137,12 +139,12 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldRunOnControlPlaneNodesWithNoMoreThanItNeeds() throws Exception {
+  void runsOnControlPlaneNodesWithMinimalPrivileges() throws Exception {
     PodSpec pod = daemon("");
 
     NodeSelector nodes =
         pod.getAffinity().getNodeAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
-    // Distributions differ in the label's value.
+    // Check only that the label exists, because its value differs between distributions.
     assertThat(nodes.getNodeSelectorTerms().getFirst().getMatchExpressions())
         .extracting(NodeSelectorRequirement::getKey, NodeSelectorRequirement::getOperator)
         .containsExactly(tuple("node-role.kubernetes.io/control-plane", "Exists"));
@@ -151,7 +153,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldRunWithoutRootWhereAskedTo() throws Exception {
+  void runsWithoutRootWhenConfigured() throws Exception {
     PodSpec pod = daemon(Helm.NONROOT);
 
     assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
@@ -166,7 +168,7 @@ class KubernetesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"k3s", "rke2"})
-  void runsBesideTheEtcdOfRancher(String distribution) throws Exception {
+  void runsAlongsideEtcdOfK3sAndRke2(String distribution) throws Exception {
     PodSpec pod = daemon("distribution=" + distribution);
     String server = "/var/lib/rancher/" + distribution + "/server";
 
@@ -195,7 +197,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldAskPrometheusForTlsAndAPasswordWhereAskedTo() throws Exception {
+  void scrapesWithTlsAndBasicAuthWhenConfigured() throws Exception {
     List<HasMetadata> objects = built(Helm.PASSWORD);
     Container container = the(the(DaemonSet.class, objects).getSpec().getTemplate().getSpec());
 
@@ -211,7 +213,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldBeTheSameProbeAsAStaticPod() throws Exception {
+  void staticPodHasSameArgumentsAsDaemonSet() throws Exception {
     Pod pod =
         (Pod) objects(Files.readString(DIRECTORY.resolve("static-pod/etcd-probe.yaml"))).getFirst();
 
@@ -224,7 +226,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldJoinTheEtcdPodOfKubeadm() throws Exception {
+  void patchAddsSidecarToKubeadmEtcdPod() throws Exception {
     PodSpec pod = ((Pod) objects(etcdWithSidecar()).getFirst()).getSpec();
 
     assertThat(pod.getContainers())
@@ -241,7 +243,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldProbeThePathsOfBothNetworksWithListenersThatItsServicesFind() throws Exception {
+  void preflightJobFindsListenersOnHostAndPodNetworks() throws Exception {
     List<HasMetadata> listen =
         objects(Files.readString(DIRECTORY.resolve("preflight/listen.yaml")));
     Job run = (Job) objects(Files.readString(DIRECTORY.resolve("preflight/run.yaml"))).getFirst();
@@ -290,7 +292,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldAskOnTheNodeOfTheMemberThatIsToBeStopped() throws Exception {
+  void canStopJobRunsOnNodeOfMemberToStop() throws Exception {
     Job job = (Job) objects(Files.readString(Path.of("rolling-restart/job.yaml"))).getFirst();
     PodSpec pod = job.getSpec().getTemplate().getSpec();
 
@@ -303,7 +305,7 @@ class KubernetesIT {
   }
 
   @Test
-  void mountsTheSecretsOfAFleet() throws Exception {
+  void mountsSecretsOfFleetClusters() throws Exception {
     List<HasMetadata> objects = built(Helm.FLEET);
     PodSpec pod = the(Deployment.class, objects).getSpec().getTemplate().getSpec();
 
@@ -318,7 +320,7 @@ class KubernetesIT {
   }
 
   @Test
-  void shouldGiveNodeProblemDetectorItsCheckAndTheAddressOfTheSidecar() throws Exception {
+  void configuresNodeProblemDetectorWithCheckAndSidecarAddress() throws Exception {
     Map<String, JsonNode> objects = new HashMap<>();
     Yaml.documents(kustomized("node-problem-detector"))
         .forEach(object -> objects.put(object.path("kind").asText(), object));
@@ -345,7 +347,9 @@ class KubernetesIT {
     assertThat(subject.path("namespace")).isEqualTo(account.path("namespace"));
   }
 
-  /** The pod of etcd after {@code kubeadm --patches}. */
+  /**
+   * Returns the etcd pod manifest as it looks after {@code kubeadm --patches}.
+   */
   static String etcdWithSidecar() throws Exception {
     Require.programs("kubectl");
     Tool.Result patched =
@@ -393,7 +397,9 @@ class KubernetesIT {
     return objects.stream().filter(kind::isInstance).map(kind::cast).findFirst().orElseThrow();
   }
 
-  /** Our container. */
+  /**
+   * Returns the etcd-probe container of a pod.
+   */
   private static Container the(PodSpec pod) {
     return pod.getContainers().stream()
         .filter(container -> container.getName().equals("etcd-probe"))
@@ -401,7 +407,9 @@ class KubernetesIT {
         .orElseThrow();
   }
 
-  /** A DaemonSet's automatic tolerations keep a pod on a NotReady node, but start no new one. */
+  /**
+   * Checks that the pod tolerates every taint. The automatic tolerations of a DaemonSet keep a pod on a NotReady node, but do not let a new pod start there.
+   */
   private static void checkToleratesEveryTaint(PodSpec pod) {
     assertThat(pod.getTolerations())
         .extracting(Toleration::getKey, Toleration::getOperator, Toleration::getEffect)
@@ -432,7 +440,9 @@ class KubernetesIT {
         : probe.getTcpSocket().getPort();
   }
 
-  /** Every file that an option names must be under a mounted path. */
+  /**
+   * Checks that every file named in an option is under a mounted path.
+   */
   private static void checkFiles(Container container) {
     List<String> mounted =
         container.getVolumeMounts().stream().map(VolumeMount::getMountPath).toList();

@@ -21,18 +21,26 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The launcher on nodes where the JVM would start in the wrong way or not at all. */
+/**
+ * Tests the launcher on nodes where the JVM would start incorrectly or not at all.
+ */
 class LauncherIT {
 
   private static final int UNKNOWN = 3;
 
-  /** EX_TEMPFAIL of sysexits.h. */
+  /**
+   * The exit status EX_TEMPFAIL from sysexits.h.
+   */
   private static final int TRY_AGAIN = 75;
 
-  /** An unused user id, so that no other thread of the machine counts for it. */
+  /**
+   * An unused user ID, so that no other threads on the machine count toward its thread limit.
+   */
   private static final int USER = 61_234;
 
-  /** The offset in an ELF header of the processor type. */
+  /**
+   * The offset of the CPU architecture field in an ELF header.
+   */
   private static final int MACHINE = 18;
 
   private static final int NO_SUCH_MACHINE = 0x7f;
@@ -50,7 +58,9 @@ class LauncherIT {
     copy("-a", Tool.distribution(), copy);
   }
 
-  /** The files are links to those of the one copy; see {@link #own}. */
+  /**
+   * Creates this test's distribution from hard links to the shared copy. Call {@link #own} before changing a file.
+   */
   @BeforeEach
   void linkTheCopy() throws Exception {
     home = directory.resolve("a copy");
@@ -62,7 +72,9 @@ class LauncherIT {
     assertThat(copied.status()).as(copied.output()).isZero();
   }
 
-  /** A file of the distribution that the test may change. */
+  /**
+   * Replaces a hard-linked file of the distribution with a private copy that the test may change.
+   */
   private Path own(String name) throws Exception {
     Path file = home.resolve(name);
     Path changed = directory.resolve("changed");
@@ -71,7 +83,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldNotTakeWhatIsSetForOtherJavaPrograms() throws Exception {
+  void ignoresJavaOptionsFromEnvironment() throws Exception {
     Said said =
         run(
             Map.of(
@@ -97,7 +109,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldGiveTheMemoryForManyClustersToAProcessWithModulesAlone() throws Exception {
+  void usesFleetHeapSizeWhenConfigHasOnlyModules() throws Exception {
     Path java = own("runtime/bin/java");
     String echo = "#!/bin/sh\necho \"$@\"\nexit\n";
     Files.writeString(java, echo + "#".repeat((int) Files.size(java) - echo.length()));
@@ -110,7 +122,7 @@ class LauncherIT {
 
   @Smoke
   @Test
-  void shouldStartByALinkToItsFolder() throws Exception {
+  void startsThroughSymlinkToBinDirectory() throws Exception {
     Path link = Files.createSymbolicLink(directory.resolve("tools"), home.resolve("bin"));
 
     Said said = run(Map.of(), link.resolve("etcd-probe").toString(), "--version");
@@ -129,7 +141,7 @@ class LauncherIT {
         "runtime/lib/libzip.so",
         "runtime/lib/server/libjvm.so"
       })
-  void shouldNameTheFileThatACopyHasLostOrCutShort(String name) throws Exception {
+  void namesMissingOrTruncatedFile(String name) throws Exception {
     Path file = own(name);
     try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw")) {
       opened.setLength(0);
@@ -142,7 +154,7 @@ class LauncherIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"--format=nagios", "--format=npd"})
-  void shouldTellAMonitoringSystemOnStandardOutput(String format) throws Exception {
+  void reportsErrorOnStandardOutputForMonitoringFormats(String format) throws Exception {
     Files.delete(home.resolve("lib/files"));
 
     Said said = run(Map.of(), launcher(), "check", format);
@@ -154,7 +166,7 @@ class LauncherIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"runtime/bin/java", "runtime/lib/server/libjvm.so"})
-  void shouldSayThatTheRuntimeIsForAnotherProcessor(String name) throws Exception {
+  void reportsRuntimeForWrongCpuArchitecture(String name) throws Exception {
     try (RandomAccessFile file = new RandomAccessFile(own(name).toFile(), "rw")) {
       file.seek(MACHINE);
       file.write(NO_SUCH_MACHINE);
@@ -164,14 +176,14 @@ class LauncherIT {
   }
 
   @Test
-  void shouldNameTheGlibcThatTheRuntimeNeeds() throws Exception {
+  void reportsRequiredGlibcVersion() throws Exception {
     replace("runtime/lib/libjli.so", "GLIBC_2\\.\\d\\d", "GLIBC_2.99");
 
     refused(run(Map.of(), launcher(), "--version"), "needs glibc 2.99 or later", "container");
   }
 
   @Test
-  void shouldSayThatItNeedsGlibcWhereThereIsNoLoaderOfIt() throws Exception {
+  void reportsThatGlibcIsRequiredWhenLoaderIsMissing() throws Exception {
     replace("runtime/bin/java", "ld-linux", "ld-other");
 
     refused(run(Map.of(), launcher(), "--version"), "needs glibc", "another C library");
@@ -186,7 +198,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldSayThatTheProcessMayNotTakeTheMemory() throws Exception {
+  void reportsStartFailureUnderLowMemoryLimit() throws Exception {
     for (int kilobytes : new int[] {20_000, 100_000, 1_000_000}) {
       refused(
           run(
@@ -203,7 +215,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldSayThatTheProcessMayNotHaveTheThreads() throws Exception {
+  void reportsStartFailureUnderLowThreadLimit() throws Exception {
     Require.root();
     Require.programs("setpriv", "prlimit");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
@@ -223,10 +235,12 @@ class LauncherIT {
     refused(said, "within the limits here");
   }
 
-  /** The unit starts it again after any status but 3. */
+  /**
+   * The systemd unit restarts the sidecar after any exit status except 3.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 12})
-  void shouldLetASupervisorStartAServiceAgainForWhichThereAreNoThreads(int threads)
+  void sidecarExitsWithRetryableStatusUnderLowThreadLimit(int threads)
       throws Exception {
     Require.root();
     Require.programs("setpriv", "prlimit");
@@ -247,7 +261,9 @@ class LauncherIT {
     assertThat(said.status).as(said.err).isEqualTo(TRY_AGAIN);
   }
 
-  /** The shell makes and removes the folder, as this JVM may not know such names either. */
+  /**
+   * The shell creates and removes the directory, because the test's own JVM may not support non-ASCII names either.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -257,7 +273,7 @@ class LauncherIT {
         "\"$0\"/bin/etcd-probe $check --config=c.yaml",
         "cd $odd; \"$0\"/bin/etcd-probe disk --duration=1s --warmup=0s . | grep ."
       })
-  void shouldTakeNamesThatAreNotAsciiWhereNoLocaleIsSet(String command) throws Exception {
+  void supportsNonAsciiPathsWithoutLocale(String command) throws Exception {
     String script =
         """
         unset LC_ALL LC_CTYPE LANG
@@ -280,14 +296,14 @@ class LauncherIT {
   }
 
   @Test
-  void shouldRefuseAPathThatJavaTakesForTwo() throws Exception {
+  void rejectsInstallPathWithColon() throws Exception {
     home = Files.move(home, directory.resolve("a:copy"));
 
     refused(run(Map.of(), launcher(), "--version"), "a:copy has a colon");
   }
 
   @Test
-  void shouldSayThatTheWorkingDirectoryIsGone() throws Exception {
+  void reportsDeletedWorkingDirectory() throws Exception {
     Said said =
         run(
             Map.of(),
@@ -296,7 +312,7 @@ class LauncherIT {
             "mkdir gone && cd gone && rmdir ../gone && exec \"$0\" --version",
             launcher());
 
-    // The shell itself may have said something before.
+    // Check only the end, because the shell may print its own warning first.
     assertThat(said.err)
         .endsWith("etcd-probe: the working directory no longer exists. Change to another one.\n");
     assertThat(said.out).isEmpty();
@@ -304,7 +320,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldStartInAFolderOfSomebodyElse() throws Exception {
+  void startsBelowInaccessibleDirectoryOfAnotherUser() throws Exception {
     Require.root();
     Require.programs("setpriv");
     assertThat(directory.toFile().setExecutable(true, false)).isTrue();
@@ -326,7 +342,7 @@ class LauncherIT {
   }
 
   @Test
-  void shouldBeTheProcessThatIsSignalled() throws Exception {
+  void execsJvmSoThatSignalsReachIt() throws Exception {
     Path probed = Files.createDirectory(directory.resolve("probed"));
     Process process =
         new ProcessBuilder(launcher(), "disk", "--duration=60s", "--warmup=0s", probed.toString())

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the distribution has the libraries and JDK modules for TLS, login and codecs. */
+/**
+ * Checks that the distribution includes the libraries and JDK modules for TLS, authentication and decompression.
+ */
 class LibrariesIT {
 
   @Test
-  void shouldLogInToAMemberWithCertificatesAndReadItsPackedLog(@TempDir Path directory)
+  void authenticatesOverTlsAndReadsCompressedLogs(@TempDir Path directory)
       throws Exception {
     Require.programs("etcd", "etcdctl", "openssl", "zstd", "xz");
     Certificates.makeAsKubeadm(directory, "127.0.0.1");

@@ -28,9 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The files for monitoring systems. Their commands are run as these programs run them, against a
- * real member with the distribution's sidecar beside it: while the member is well, and after it was
- * stopped.
+ * Tests the example configurations for monitoring systems. Each command runs the way its monitoring system would run it, against a real member with the packaged sidecar. The checks run while the member is healthy and again after it has stopped.
  */
 @Timeout(180)
 class MonitorsIT {
@@ -39,11 +37,15 @@ class MonitorsIT {
   private static final Path DETECTOR = Path.of("node-problem-detector");
   private static final String INSTALLED = "/opt/etcd-probe/";
 
-  /** A host that is a member and watches the cluster too. */
+  /**
+   * The Icinga variables of a host that is an etcd member and also checks the whole cluster.
+   */
   private static final Map<String, String> HOST =
       Map.of("etcd", "true", "etcd_cluster", "http://10.0.0.1:2379");
 
-  /** Node-problem-detector reads no more of the output (maxCustomPluginBufferBytes). */
+  /**
+   * The maximum number of output bytes that node-problem-detector reads (maxCustomPluginBufferBytes).
+   */
   private static final int MOST_READ = 4096;
 
   @TempDir(factory = MemoryDirectory.class)
@@ -51,13 +53,15 @@ class MonitorsIT {
 
   private record Checked(int status, String output) {}
 
-  /** One run of a check, as its program makes it. */
+  /**
+   * Runs a check once, the way its monitoring system would.
+   */
   private interface Check {
     Checked run() throws Exception;
   }
 
   @Test
-  void shouldTellIcingaNagiosAndNodeProblemDetectorHowTheMemberIs() throws Exception {
+  void reportsMemberHealthToIcingaNagiosAndNodeProblemDetector() throws Exception {
     Require.programs("etcd");
     Path installed = Tool.distribution();
     try (Cleanup cleanup = new Cleanup("monitors")) {
@@ -90,7 +94,7 @@ class MonitorsIT {
   }
 
   @Test
-  void shouldMeasureADiskInTheTimeThatIcingaWaits() throws Exception {
+  void diskCheckMatchesSudoersAndNrpeAndPrintsOneLine() throws Exception {
     Path installed = Tool.distribution();
     List<String> words =
         new IcingaFile(ICINGA.resolve("etcd-probe.conf")).commandOf("etcd-disk", HOST);
@@ -110,7 +114,7 @@ class MonitorsIT {
   }
 
   @Test
-  void shouldBeAConfigurationThatIcingaTakes() throws Exception {
+  void icingaAcceptsExampleConfiguration() throws Exception {
     Require.programs("icinga2");
     Path whole = directory.resolve("icinga2.conf");
     Files.writeString(
@@ -133,7 +137,7 @@ class MonitorsIT {
                     .collect(Collectors.joining("\n  ")),
                 ICINGA.resolve("etcd-probe.conf").toAbsolutePath()));
 
-    // By default Icinga switches to its own user, and writes to the system's cache directory.
+    // By default, Icinga would switch to its own user and write to the system's cache directory.
     PosixFileAttributes ours = Files.readAttributes(whole, PosixFileAttributes.class);
     Tool.Result result =
         Tool.run(
@@ -166,7 +170,7 @@ class MonitorsIT {
   }
 
   private static Checked until(Check check, Predicate<Checked> wanted) {
-    // Each check starts a JVM, so it polls slowly.
+    // Poll slowly, because each check starts a JVM.
     return await("the check's status")
         .pollInterval(Duration.ofMillis(500))
         .until(check::run, wanted);
@@ -178,7 +182,9 @@ class MonitorsIT {
     return plainly(words, installed);
   }
 
-  /** Icinga needs no shell, sets one variable, and reads both streams as one (process.cpp). */
+  /**
+   * Runs a command the way Icinga does (process.cpp). Icinga uses no shell, sets {@code LC_NUMERIC}, and merges standard output and standard error.
+   */
   private static Checked plainly(List<String> words, Path installed) throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(
@@ -191,7 +197,9 @@ class MonitorsIT {
     return new Checked(result.status(), result.output().strip());
   }
 
-  /** NRPE gives the line to a shell and reads standard output alone. */
+  /**
+   * Runs a command the way NRPE does. NRPE passes the line to a shell and reads only standard output.
+   */
   private static Checked nagios(String command, Path installed, int port) throws Exception {
     String beginning = "command[" + command + "]=";
     String line =
@@ -209,7 +217,9 @@ class MonitorsIT {
     return new Checked(result.status(), result.output().strip());
   }
 
-  /** As custompluginmonitor/plugin/plugin.go does it. */
+  /**
+   * Runs the check the way node-problem-detector does (custompluginmonitor/plugin/plugin.go).
+   */
   private static Checked detector(Path installed, int port) throws Exception {
     JsonNode configuration =
         new JsonMapper().readTree(DETECTOR.resolve("etcd-probe.json").toFile());
@@ -238,7 +248,9 @@ class MonitorsIT {
     }
   }
 
-  /** What of Icinga's line fits into a node's condition. */
+  /**
+   * Removes the performance data from an Icinga output line, which leaves the text of the node condition.
+   */
   private static String briefly(String line) {
     return line.substring(0, line.indexOf(" | "));
   }

@@ -13,12 +13,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Installs the Debian and the RPM package as a person does: into this system, but with layers in
- * memory over its folders, which are gone with the process.
+ * Installs the Debian and RPM packages on this system, as a user would. In-memory overlays cover the system directories, so all changes disappear when the process exits.
  */
 class PackagesIT {
 
-  /** Puts layers over the folders that a package writes to, then runs the steps after it. */
+  /**
+   * The script prefix that mounts overlays on the directories that a package writes to. The test steps are appended to it.
+   */
   private static final String IN_LAYERS =
       """
       set -eu
@@ -57,7 +58,7 @@ class PackagesIT {
 
   @Concurrent
   @Test
-  void shouldInstallUpgradeRunAndRemoveTheDebianPackage() throws Exception {
+  void installsUpgradesRunsAndRemovesDebianPackage() throws Exception {
     Require.programs("dpkg", "dpkg-deb");
     Tool.Result result =
         inLayers(
@@ -92,7 +93,7 @@ class PackagesIT {
     assertThat(result.output())
         .contains("Unpacking etcd-probe (0.1.0) over (0.0.9)")
         .contains("/etc/systemd/system/etcd-probe.service is from an earlier installation")
-        // The user's change is kept, and nothing else differs from what was packed.
+        // The user's change is kept, and no other file differs from the package.
         .contains("changed: ??5?????? c /etc/etcd-probe/probe.yaml");
     assertThat(result.output().lines().filter(line -> line.startsWith("changed: "))).hasSize(1);
     used(result);
@@ -103,7 +104,7 @@ class PackagesIT {
 
   @Concurrent
   @Test
-  void shouldInstallRunAndRemoveTheRpmPackage() throws Exception {
+  void installsRunsAndRemovesRpmPackage() throws Exception {
     Require.programs("rpm");
     Tool.Result result =
         inLayers(
@@ -150,7 +151,9 @@ class PackagesIT {
         file.toRealPath().toString());
   }
 
-  /** The package for this machine. Beside it there may be one for another processor. */
+  /**
+   * Returns the package for this machine's CPU architecture. The build directory may also contain a package for another architecture.
+   */
   private static Path packaged(String onX86, String onArm) throws IOException {
     String ending = System.getProperty("os.arch").equals("aarch64") ? onArm : onX86;
     Path target = Tool.distribution().getParent().getParent();

@@ -12,8 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * podman with images and containers of its own in a directory. It needs no registry: base images
- * are made of programs of this machine. All containers have the host's network.
+ * Runs podman with private image and container storage in a directory. No registry is needed, because base images are built from programs on this machine. All containers use the host network.
  */
 final class Podman implements AutoCloseable {
 
@@ -36,7 +35,8 @@ final class Podman implements AutoCloseable {
 
   Podman(Path directory) throws IOException {
     this.directory = directory;
-    // crun refuses some layouts of control groups. podman's own limits may be above this process's.
+    // Prefer runc, because crun rejects some cgroup layouts. Set ulimits, because podman's defaults
+    // may exceed the limits of this process.
     Files.writeString(
         directory.resolve("containers.conf"),
         """
@@ -49,7 +49,9 @@ final class Podman implements AutoCloseable {
             .formatted(Require.onPath("runc") ? "runc" : "crun"));
   }
 
-  /** Makes an image of these programs and libraries, and of what the programs are linked with. */
+  /**
+   * Creates an image from the given programs and libraries, plus the libraries that the programs link against.
+   */
   void makeBaseImage(String name, List<String> libraries, String... programs) throws Exception {
     Path root = Files.createTempDirectory(directory, "base");
     List<String> command = new ArrayList<>(List.of("sh", "-c", BASE_IMAGE, "sh", root.toString()));
@@ -63,11 +65,11 @@ final class Podman implements AutoCloseable {
   }
 
   /**
-   * Starts a pod. podman neither checks a pod's health without systemd, nor sets variables from the
-   * node, nor takes ports of pods in the host's network: this is left out. Init containers are left
-   * out too, because podman 4.3 can fail to remove one that has exited.
+   * Starts a pod from a manifest, after removing the parts that podman cannot handle.
    *
-   * @param node the folder that stands for the root of the node's file system
+   * <p>Podman cannot run health probes without systemd, set variables from node fields, or accept ports for pods on the host network. Init containers are removed too, because podman 4.3 can fail to remove one that has exited.
+   *
+   * @param node the directory that acts as the root of the node's file system
    */
   void play(String manifest, Path node) throws Exception {
     JsonNode pod = Yaml.documents(manifest).getFirst();
@@ -87,7 +89,9 @@ final class Podman implements AutoCloseable {
     run("play", "kube", file.toString());
   }
 
-  /** Runs podman and returns what it printed, errors included. */
+  /**
+   * Runs podman and returns its standard output and standard error. Throws an exception if podman fails.
+   */
   String run(String... arguments) throws Exception {
     Tool.Result result = result(arguments);
     if (result.status() != 0) {
@@ -96,7 +100,9 @@ final class Podman implements AutoCloseable {
     return result.output().strip();
   }
 
-  /** The same for containers whose exit status counts. */
+  /**
+   * Runs podman and returns its output and exit status, even if it fails.
+   */
   Tool.Result result(String... arguments) throws Exception {
     List<String> command =
         new ArrayList<>(
@@ -114,7 +120,9 @@ final class Podman implements AutoCloseable {
     return Tool.run(process);
   }
 
-  /** Ends and removes all containers. */
+  /**
+   * Stops and removes all pods and containers.
+   */
   void removeContainers() throws Exception {
     run("pod", "rm", "--all", "--force", "--time=0");
     run("rm", "--all", "--force", "--time=0");

@@ -10,19 +10,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Prometheus that is available here: the one on the path, or one in a folder that {@code
- * ETCD_PROBE_PROMETHEUS_DIRS} names (docs/development/build.md).
+ * A Prometheus installation on this machine. It is either on the PATH or in a directory listed in {@code ETCD_PROBE_PROMETHEUS_DIRS} (see docs/development/build.md).
  *
- * @param version as it reports it, such as 2.42.0
- * @param prometheus the server
- * @param promtool the program that checks its files
+ * @param version the version that Prometheus reports, such as 2.42.0
+ * @param prometheus the server executable
+ * @param promtool the promtool executable of the same release
  */
 public record PrometheusRelease(String version, String prometheus, String promtool) {
 
   private static final String VARIABLE = "ETCD_PROBE_PROMETHEUS_DIRS";
   private static final Pattern VERSION = Pattern.compile("version (\\d+[.\\d]*)");
 
-  /** Returns all that are available, and requires at least one. */
+  /**
+   * Returns all available Prometheus installations. At least one is required.
+   */
   public static List<PrometheusRelease> all() throws Exception {
     List<PrometheusRelease> releases = new ArrayList<>();
     if (Require.onPath("prometheus") && Require.onPath("promtool")) {

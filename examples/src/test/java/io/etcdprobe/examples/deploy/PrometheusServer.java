@@ -21,7 +21,9 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
-/** A real Prometheus on a free port of the loopback interface. */
+/**
+ * Runs a real Prometheus server on a free port of the loopback interface.
+ */
 public final class PrometheusServer implements AutoCloseable {
 
   private static final Duration START = Duration.ofSeconds(30);
@@ -34,12 +36,12 @@ public final class PrometheusServer implements AutoCloseable {
   private final Process process;
 
   /**
-   * Starts it and waits until it answers.
+   * Starts Prometheus and waits until it is ready.
    *
    * @param release the release to start
-   * @param directory for its configuration, its data and its log
-   * @param configuration the text of prometheus.yml
-   * @param flags further ones of its command line
+   * @param directory the directory for the configuration, data and log
+   * @param configuration the content of prometheus.yml
+   * @param flags additional command-line flags
    */
   public PrometheusServer(
       PrometheusRelease release, Path directory, String configuration, String... flags)
@@ -63,7 +65,9 @@ public final class PrometheusServer implements AutoCloseable {
     }
   }
 
-  /** Where it listens. */
+  /**
+   * Returns the base URL of the server.
+   */
   String url() {
     return url;
   }
@@ -90,12 +94,16 @@ public final class PrometheusServer implements AutoCloseable {
     }
   }
 
-  /** The answer to an instant query. Its status is "error" if the expression is wrong. */
+  /**
+   * Runs an instant query and returns the response. Its status is "error" if the expression is invalid.
+   */
   public JsonNode query(String expression) throws IOException {
     return answer("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
   }
 
-  /** The API's answer to a path. */
+  /**
+   * Requests an API path and returns the JSON response.
+   */
   public JsonNode answer(String path) throws IOException {
     return mapper.readTree(get(path).body());
   }

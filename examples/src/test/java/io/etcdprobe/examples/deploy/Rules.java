@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rule file for Prometheus. */
+/**
+ * Reads and tests the example Prometheus rule file.
+ */
 final class Rules {
 
   static final Path DIRECTORY = Path.of("prometheus");
@@ -14,7 +16,9 @@ final class Rules {
 
   private Rules() {}
 
-  /** Returns the recording and alerting rules, in their order. */
+  /**
+   * Returns the recording and alerting rules, in file order.
+   */
   static List<JsonNode> all() {
     List<JsonNode> rules = new ArrayList<>();
     Yaml.read(ALERTS).path("groups").forEach(group -> group.path("rules").forEach(rules::add));
@@ -27,17 +31,16 @@ final class Rules {
   }
 
   /**
-   * Runs a file of promtool's rule tests.
+   * Runs a promtool rule test file.
    *
-   * @param memory a directory in memory for promtool's databases, whose syncs would wait for a busy
-   *     disk
+   * @param memory an in-memory directory for promtool's databases, so that their syncs do not wait for a busy disk
    */
   static Tool.Result test(PrometheusRelease release, Path tests, Path memory) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(release.promtool(), "test", "rules", tests.toString())
             .redirectErrorStream(true);
     builder.environment().put("TMPDIR", memory.toString());
-    // promtool makes much garbage, and Go would collect it all the time.
+    // promtool allocates heavily, so raise GOGC to avoid constant garbage collection.
     builder.environment().put("GOGC", "800");
     return Tool.run(builder);
   }

@@ -40,7 +40,9 @@ class RulesIT {
     assertThat(result.status()).as(result.output()).isZero();
   }
 
-  /** A PodMonitor adds labels to each target, and so do many sites. */
+  /**
+   * A PodMonitor adds extra labels to each target, as do many site-specific scrape configurations.
+   */
   @Concurrent
   @Test
   void ignoresOtherTargetLabels() throws Exception {

@@ -9,10 +9,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The scripts that build the lab and the benchmarks before they run them. */
+/**
+ * Tests the scripts that build and then run the lab and the benchmarks.
+ */
 class RunScriptIT {
 
-  /** Maven writes codes of colours even where its output is no terminal. */
+  /**
+   * A Maven stub that fails. Like the real Maven, it prints color codes even when its output is not a terminal.
+   */
   private static final String MAVEN =
       """
       #!/bin/sh
@@ -23,7 +27,7 @@ class RunScriptIT {
 
   @ParameterizedTest
   @CsvSource({"lab, --plays=1", "bench, fidelity"})
-  void shouldSayWithoutColourCodesWhyItCannotBuild(
+  void reportsBuildFailureWithoutColorCodes(
       String name, String argument, @TempDir Path clone) throws Exception {
     Path script = clone.resolve("examples").resolve(name).resolve("run");
     Files.createDirectories(script.getParent());

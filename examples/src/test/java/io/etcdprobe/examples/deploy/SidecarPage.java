@@ -42,8 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the page of a sidecar in trouble, with the sidecar's own code. The totals grow with every
- * scrape.
+ * Serves the metrics page of a sidecar that reports problems, using the sidecar's own exporter code. The counters increase with every scrape.
  */
 final class SidecarPage implements AutoCloseable {
 

@@ -31,10 +31,14 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged sidecar with its own heap, and strangers who take all that a stranger can take. */
+/**
+ * Tests the packaged sidecar, with its normal heap size, against slow clients that hold as many connections as they can.
+ */
 class SlowClientsIT {
 
-  /** As many as the listener has at a time. */
+  /**
+   * The maximum number of connections that the sidecar's HTTP server keeps open at one time.
+   */
   private static final int CONNECTIONS = 128;
 
   private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -43,7 +47,7 @@ class SlowClientsIT {
   private final List<Socket> strangers = new ArrayList<>();
 
   @Test
-  void shouldJudgeAndAnswerWhileStrangersLeaveTheirRequestsUnfinished(@TempDir Path directory)
+  void keepsEvaluatingAndRespondingWhileSlowClientsHoldConnections(@TempDir Path directory)
       throws Exception {
     Require.programs("openssl");
     Path certificate = directory.resolve("tls.crt");
@@ -88,7 +92,9 @@ class SlowClientsIT {
         .start();
   }
 
-  /** Half of them in the middle of a TLS handshake, half in the middle of long headers. */
+  /**
+   * Opens the maximum number of connections. Half stall during the TLS handshake, and half stall in the middle of a long header.
+   */
   private void takeAllConnections(SSLContext tls) throws IOException {
     SSLEngine engine = tls.createSSLEngine();
     engine.setUseClientMode(true);
@@ -111,7 +117,7 @@ class SlowClientsIT {
                       .getBytes(StandardCharsets.US_ASCII));
         }
       } catch (IOException refused) {
-        // So the listener has as many as it takes.
+        // The server has reached its connection limit, which is the goal.
       }
     }
   }

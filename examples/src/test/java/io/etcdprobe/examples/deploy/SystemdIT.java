@@ -22,15 +22,14 @@ class SystemdIT {
   private static final Path UNIT = Path.of("systemd/etcd-probe.service");
 
   /**
-   * Ten times the highest exposure that "systemd-analyze security" may report. 100 is a unit
-   * without any protection.
+   * The highest exposure score that "systemd-analyze security" may report, multiplied by ten. A unit without any protection scores 100.
    */
   private static final int EXPOSURE_TENTHS = 20;
 
   @ParameterizedTest
   @ValueSource(
       strings = {"systemd/etcd-probe.service", "rolling-restart/etcd-hold-shutdown.service"})
-  void shouldBeAUnitThatSystemdTakes(String file, @TempDir Path directory) throws Exception {
+  void systemdAcceptsUnitFile(String file, @TempDir Path directory) throws Exception {
     Require.programs("systemd-analyze");
     Path unit = directory.resolve(Path.of(file).getFileName());
     Files.writeString(
@@ -44,7 +43,7 @@ class SystemdIT {
   }
 
   @Test
-  void shouldBeExposedToLittle() throws Exception {
+  void hasLowSecurityExposureScore() throws Exception {
     Require.programs("systemd-analyze");
 
     Tool.Result result =
@@ -61,7 +60,7 @@ class SystemdIT {
   }
 
   @Test
-  void shouldAllowEverySystemCallThatARunMakes(@TempDir Path directory) throws Exception {
+  void allowsEverySystemCallThatSidecarMakes(@TempDir Path directory) throws Exception {
     Require.programs("systemd-analyze", "strace");
     Path counts = directory.resolve("counts");
     Path probed = Files.createDirectory(directory.resolve("probed"));
@@ -99,7 +98,7 @@ class SystemdIT {
   }
 
   @Test
-  void shouldRunWithNothingWritableButItsDirectory(@TempDir Path directory) throws Exception {
+  void runsWithOnlyProbeDirectoryWritable(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("unshare", "setpriv");
     String script =
@@ -146,14 +145,16 @@ class SystemdIT {
   }
 
   @Test
-  void shouldConfigureWhatTheUnitPrepares() throws IOException {
+  void probeDirMatchesStateDirectoryOfUnit() throws IOException {
     String unit = Files.readString(UNIT);
     String directory = Yaml.read(Path.of("systemd/probe.yaml")).path("probe-dir").asText();
 
     assertThat(unit).contains("StateDirectory=" + directory.substring("/var/lib/".length()) + "\n");
   }
 
-  /** The system calls that the unit's filter allows. */
+  /**
+   * Returns the system calls that the unit's filter allows.
+   */
   private static Set<String> allowed() throws Exception {
     Map<String, List<String>> sets = sets();
     Set<String> allowed = new TreeSet<>();
@@ -172,7 +173,9 @@ class SystemdIT {
     return allowed;
   }
 
-  /** systemd's named sets of system calls. A set may contain other sets. */
+  /**
+   * Returns systemd's named sets of system calls. A set may contain other sets.
+   */
   private static Map<String, List<String>> sets() throws Exception {
     Map<String, List<String>> sets = new TreeMap<>();
     List<String> current = new ArrayList<>();

@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** System programs that check the files we ship. */
+/**
+ * Runs the external programs that tests use to check the shipped files.
+ */
 public final class Tool {
 
   /**
-   * The end of a script. It waits until the sidecar that was started last says in the log $3 that
-   * it probes the disk. Then it ends the sidecar and shows what it said and how it ended.
+   * The last part of a test script. It waits until the most recently started sidecar logs to the file $3 that its disk probe is running. Then it stops the sidecar and prints the log and the exit status.
    */
   static final String UNTIL_IT_RUNS =
       """
@@ -35,12 +36,16 @@ public final class Tool {
   private Tool() {}
 
   /**
+   * The result of running a program.
+   *
    * @param status the exit status
-   * @param output what it printed, errors included
+   * @param output the standard output and standard error
    */
   public record Result(int status, String output) {}
 
-  /** Returns the distribution that the build has made, and requires that there is one. */
+  /**
+   * Returns the distribution that the build created, which must exist.
+   */
   public static Path distribution() throws IOException {
     Path current = Path.of("../probe-cli/target/dist/current");
     Require.that(Files.isDirectory(current), "the packaged distribution (run ./verify)");

@@ -12,12 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code ./verify} says where it cannot do its work. Scripts play Maven and what it asks. */
+/**
+ * Tests the messages of {@code ./verify} when it cannot do its work. Stub scripts replace Maven and the other helpers.
+ */
 class VerifyIT {
 
   private static final Path SOURCE = Path.of("..").toAbsolutePath().normalize();
 
-  /** All that it needs of the machine until Maven begins. */
+  /**
+   * The system programs that {@code ./verify} needs before it starts Maven.
+   */
   private static final List<String> PROGRAMS =
       List.of(
           "sh",
@@ -65,12 +69,12 @@ class VerifyIT {
 
   @ParameterizedTest
   @CsvSource({"--nosuch", "--full now", "more"})
-  void shouldRefuseWhatItDoesNotKnow(String arguments) throws Exception {
+  void rejectsUnknownArguments(String arguments) throws Exception {
     refused(arguments + ": not known; ./verify builds and tests", arguments.split(" ", -1));
   }
 
   @Test
-  void shouldSayWhichDiskIsFull() throws Exception {
+  void reportsWhichDiskIsFull() throws Exception {
     Files.delete(path.resolve("df"));
     script(path.resolve("df"), "printf 'Filesystem\\nx 9 9 1048576 1%% /\\n'");
 
@@ -78,7 +82,7 @@ class VerifyIT {
   }
 
   @Test
-  void shouldSayThatTheBuildNeedsANetwork() throws Exception {
+  void reportsThatMavenCannotDownloadDependencies() throws Exception {
     script(
         path.resolve("mvn"),
         """
@@ -98,9 +102,11 @@ class VerifyIT {
     assertThat(result.status()).isEqualTo(3);
   }
 
-  /** It installs nothing, and goes on without the tools. */
+  /**
+   * The script installs nothing and continues without the tools.
+   */
   @Test
-  void shouldSayInOneLineWhichToolsAreMissing() throws Exception {
+  void listsMissingToolsInOneLine() throws Exception {
     Tool.Result result = verify();
 
     assertThat(result.output().lines().filter(line -> line.contains("missing")))

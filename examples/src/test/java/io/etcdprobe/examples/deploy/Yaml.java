@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads YAML as trees. */
+/**
+ * Parses YAML into Jackson trees.
+ */
 final class Yaml {
 
   private static final ObjectMapper MAPPER = new ObjectMapper(new YAMLFactory());
@@ -24,7 +26,9 @@ final class Yaml {
     }
   }
 
-  /** All documents of a text. */
+  /**
+   * Parses all documents in a YAML text.
+   */
   static List<JsonNode> documents(String text) throws IOException {
     return MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
   }

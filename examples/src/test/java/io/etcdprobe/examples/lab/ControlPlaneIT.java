@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the distribution's {@code watch} beside real API servers and controllers. */
+/**
+ * Runs the packaged {@code watch} command alongside real API servers and controllers.
+ */
 class ControlPlaneIT {
 
   private static final String SCENARIO =
@@ -33,7 +35,7 @@ class ControlPlaneIT {
 
   @Test
   @Timeout(value = 4, unit = TimeUnit.MINUTES)
-  void isCriticalBeforeWritesFailAndALeaseIsLost(@TempDir Path directory) throws Exception {
+  void reportsCriticalBeforeWritesFailAndLeaseIsLost(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs(
         "losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl", "unshare", "ip");

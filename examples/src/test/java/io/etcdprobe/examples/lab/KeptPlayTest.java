@@ -21,7 +21,9 @@ class KeptPlayTest {
 
   @TempDir Path folder;
 
-  /** A disk of the leader m3 is slow from 06:30:20 to 06:30:40. */
+  /**
+   * Returns a run in which the disk of the leader, m3, is slow from 06:30:20 to 06:30:40.
+   */
   private static KeptPlay play(String leaderChanges) throws IOException {
     return new KeptPlay(
         ScenarioFile.parse(
@@ -48,12 +50,14 @@ class KeptPlayTest {
     "m1, disk-stall, WRONG",
     "cluster, quota, WRONG"
   })
-  void shouldCompareTheCulpritWithTheTruth(String member, String cause, Fit fit)
+  void ratesCulpritAgainstGroundTruth(String member, String cause, Fit fit)
       throws IOException {
     assertThat(play("").fit(member, cause)).isEqualTo(fit);
   }
 
-  /** A request of more than 100 ms is a warning in healthy plays, too. */
+  /**
+   * Slow-request warnings do not count, because etcd logs them for any request over 100ms, even in healthy runs.
+   */
   @ParameterizedTest
   @CsvSource({
     "warn, 06:30:25, slow fdatasync, true",
@@ -63,7 +67,7 @@ class KeptPlayTest {
     "error, 06:30:45, anything, true",
     "error, 06:30:55, anything, false"
   })
-  void shouldFindTheTraceOfAFaultInALog(String level, String time, String message, boolean trace)
+  void findsEvidenceOfFaultInLog(String level, String time, String message, boolean trace)
       throws IOException {
     Path log = folder.resolve("m1.log");
     Files.writeString(
@@ -75,7 +79,7 @@ class KeptPlayTest {
   }
 
   @Test
-  void shouldTakeAChangeOfLeaderForATraceInEachLog() throws IOException {
+  void countsLeaderChangeAsEvidenceInAnyLog() throws IOException {
     assertThat(play("{\"second\": 22}").leftTrace(List.of())).isTrue();
     assertThat(play("{\"second\": -8}").leftTrace(List.of())).isFalse();
   }
@@ -87,7 +91,7 @@ class KeptPlayTest {
   }
 
   @Test
-  void shouldLeaveOutWhatHappenedBeforeTheFaults() throws IOException {
+  void ignoresIncidentsBeforeTheFaults() throws IOException {
     JsonNode before = incidentUntil("06:30:02");
     JsonNode meanwhile = incidentUntil("06:30:21");
 

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A play on a real cluster, with a watchdog that always says the same. */
+/**
+ * Runs a scenario on a real cluster, with a stub watchdog that always prints the same report.
+ */
 class PlayIT {
 
   private static final String SCENARIO =
@@ -32,7 +34,7 @@ class PlayIT {
 
   @Test
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
-  void stopsALeaderAndSeesAnotherElectedAndLeavesNothingBehind(@TempDir Path directory)
+  void pausesLeaderRecordsElectionAndLeavesNothingBehind(@TempDir Path directory)
       throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");

@@ -44,7 +44,7 @@ class ScoreboardTest {
 
   @Test
   @SuppressWarnings("unchecked")
-  void countsPlaysByScenarioAndAllTogether() {
+  void countsRunsPerScenarioAndInTotal() {
     Scoreboard board = new Scoreboard();
     board.add(play("a", 2, 1));
     board.add(play("a", Double.NaN, 0));
@@ -69,17 +69,17 @@ class ScoreboardTest {
   }
 
   @Test
-  void hasATableBeforeAnythingIsPlayed() {
+  void printsTableBeforeAnyRun() {
     assertThat(new Scoreboard().table().text()).contains("all");
   }
 
   @Test
-  void tellsWhyAPlayFailed() {
+  void reportsWhyRunFailed() {
     assertThat(Scoreboard.line(PlayResult.failed("b", 2, "no disk"))).contains("no disk");
   }
 
   @Test
-  void takesScenariosByName() {
+  void selectsScenariosByName() {
     LabOptions options =
         LabOptions.parse(
             new String[] {
@@ -92,7 +92,7 @@ class ScoreboardTest {
   }
 
   @Test
-  void saysWhyAScenarioCannotBePlayed(@TempDir Path directory) throws IOException {
+  void explainsWhyScenarioCannotRun(@TempDir Path directory) throws IOException {
     Path old = Files.writeString(directory.resolve("etcd"), "#!/bin/sh\necho --name\n");
     assertThat(old.toFile().setExecutable(true)).isTrue();
     List<Scenario> all = ScenarioFile.readAll(ScenarioFileTest.SCENARIOS);
@@ -114,7 +114,7 @@ class ScoreboardTest {
   }
 
   @Test
-  void takesSeveralFilesToExplain() {
+  void acceptsSeveralFilesForExplain() {
     LabOptions options = LabOptions.parse(new String[] {"--explain", "a.json", "b.json", "--list"});
 
     assertThat(options.earlier().explained()).containsExactly(Path.of("a.json"), Path.of("b.json"));
@@ -122,7 +122,7 @@ class ScoreboardTest {
   }
 
   @Test
-  void refusesACommandLineThatItDoesNotUnderstand() {
+  void rejectsInvalidCommandLine() {
     assertThatThrownBy(() -> LabOptions.parse(new String[] {"--plays", "0"}))
         .hasMessageContaining("--plays");
     assertThatThrownBy(() -> LabOptions.parse(new String[] {"--plays"}))

@@ -30,9 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole chain: a real member with its own disk, the distribution's sidecar beside it, and a
- * real Prometheus. Prometheus scrapes the sidecar with TLS and a password, and judges by the rules
- * that we ship, only faster.
+ * Tests alerting end to end, with a real member on its own disk, the packaged sidecar and a real Prometheus. Prometheus scrapes the sidecar with TLS and a password, and evaluates the shipped rules at shorter intervals.
  */
 class SidecarAlertIT {
 
@@ -51,7 +49,7 @@ class SidecarAlertIT {
 
   @Test
   @Timeout(value = 120, unit = TimeUnit.SECONDS)
-  void shouldAlertWhenTheDiskUnderAMemberBecomesSlow(@TempDir Path directory) throws Exception {
+  void firesAlertWhenMemberDiskBecomesSlow(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
     Optional<String> missing = Lab.missing();
@@ -102,7 +100,7 @@ class SidecarAlertIT {
   }
 
   /**
-   * Waits for a condition. A failure shows the stalls, the scrape's state and the sidecar's log.
+   * Waits for a condition. On timeout, the error shows the stall counters, the scrape errors and the sidecar's log.
    */
   private static void await(PrometheusServer prometheus, Path directory, BooleanSupplier holds)
       throws IOException, InterruptedException {
@@ -139,7 +137,9 @@ class SidecarAlertIT {
     return member;
   }
 
-  /** Starts a sidecar on the member's disk and in its control groups, where a real one would be. */
+  /**
+   * Starts a sidecar that uses the member's disk and cgroups, as a real sidecar would.
+   */
   private static void startSidecar(
       Cleanup cleanup, Path program, Path directory, Member member, int port) throws Exception {
     Certificates.make("etcd-probe", directory.resolve("tls.key"), directory.resolve("tls.crt"));
@@ -169,7 +169,9 @@ class SidecarAlertIT {
     cleanup.own(() -> Cleanup.end(process));
   }
 
-  /** Scrapes and evaluates once a second, and does not wait 30s before a critical alert fires. */
+  /**
+   * Starts a Prometheus that scrapes and evaluates every second, and fires critical alerts without the usual 30s delay.
+   */
   private static PrometheusServer scraping(PrometheusRelease release, Path directory, int port)
       throws Exception {
     Path own = Files.createDirectory(directory.resolve(release.version()));

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Hosts and a router between them, each a network namespace:
+ * Creates hosts and a router between them, each in its own network namespace:
  *
  * <pre>
  * a (10.99.1.2, fd99:1::2) -- router -- b (10.99.2.2, fd99:2::2)
  * </pre>
  *
- * <p>Closing it ends what runs in them and removes them.
+ * <p>Closing this object kills the processes in the namespaces and deletes the namespaces.
  */
 public final class Namespaces implements AutoCloseable {
 
@@ -26,16 +26,17 @@ public final class Namespaces implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
 
-  /** Makes two hosts, a and b, and the router r. */
+  /**
+   * Creates two hosts named a and b, and a router named r.
+   */
   public Namespaces() throws IOException, InterruptedException {
     this("a", "b");
   }
 
   /**
-   * Makes hosts and the router r.
+   * Creates the given hosts and a router named r.
    *
-   * @param hosts their names, each one letter but r; the first is in net 1, the second in net 2,
-   *     ...
+   * @param hosts the host names, each a single letter other than r. The first host is in subnet 1, the second in subnet 2, and so on.
    */
   public Namespaces(String... hosts) throws IOException, InterruptedException {
     names.addAll(List.of(hosts));
@@ -85,10 +86,10 @@ public final class Namespaces implements AutoCloseable {
   }
 
   /**
-   * Runs a line of shell in a namespace, waits for it, and returns what it printed.
+   * Runs a shell command in a namespace, waits for it to exit, and returns its output.
    *
-   * @param name a host's, or r
-   * @throws IOException with what it printed, if it fails
+   * @param name the name of a host, or r for the router
+   * @throws IOException if the command fails. The message contains its output.
    */
   public String in(String name, String line) throws IOException, InterruptedException {
     return command("ip", "netns", "exec", prefix + name, "sh", "-c", line);
@@ -97,15 +98,15 @@ public final class Namespaces implements AutoCloseable {
   /**
    * Starts a program in a namespace.
    *
-   * @param output file for its output, errors included
+   * @param output the file that receives the program's stdout and stderr
    */
   public Process start(String name, Path output, List<String> program) throws IOException {
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", prefix + name));
     command.addAll(program);
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-    // What is for us would be taken for settings by a sidecar, which refuses those it does not
-    // know.
+    // Remove the test's own ETCD_PROBE_ variables, because a sidecar would read them as settings
+    // and it rejects unknown settings.
     builder.environment().keySet().removeIf(key -> key.startsWith("ETCD_PROBE_"));
     Process process = builder.start();
     processes.add(process);

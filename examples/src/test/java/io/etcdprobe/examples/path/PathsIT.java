@@ -24,15 +24,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays faults on real network paths between two listeners, and looks whether preflight names each
- * one with its direction and blames nothing else.
+ * Injects faults into real network paths between two listeners. Verifies that preflight reports each fault with its direction and reports no other problems.
  */
 class PathsIT {
 
-  /** Plays at a time: they mostly wait, but each starts three processes at once. */
+  /**
+   * The number of scenarios that run in parallel. They mostly wait, but each one starts three processes at once.
+   */
   private static final int AT_A_TIME = 3;
 
-  /** With this variable set all plays are played, which takes some minutes. */
+  /**
+   * If this environment variable is set, all scenarios run, which takes several minutes.
+   */
   private static final String ALL = "ETCD_PROBE_ALL_PATHS";
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -57,7 +60,7 @@ class PathsIT {
   }
 
   @Test
-  void shouldNameEachFaultWithItsDirectionAndBlameNothingElse() throws Exception {
+  void reportsEachFaultWithItsDirectionAndNoOtherProblems() throws Exception {
     List<Play> plays = System.getenv(ALL) == null ? Plays.few() : Plays.all();
 
     assertThat(plays).hasSizeGreaterThanOrEqualTo(8);
@@ -65,7 +68,9 @@ class PathsIT {
     assertThat(wrong(plays.stream().filter(play -> play.alone).toList(), 1)).isEmpty();
   }
 
-  /** Plays them, and returns the complaints by the name of the play. */
+  /**
+   * Runs the scenarios and returns their failure messages, keyed by scenario name.
+   */
   private static Map<String, List<String>> wrong(List<Play> plays, int atATime) throws Exception {
     Map<String, List<String>> wrong = new ConcurrentHashMap<>();
     List<Future<?>> running = new ArrayList<>();

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A fault of a path between members, and what the sidecar beside the leader has to say of it. In
- * its lines {@code LEADER}, {@code ONE} and {@code TWO} stand for the addresses of the leader and
- * of the followers.
+ * Describes a fault on a network path between members, and the finding that the sidecar next to the leader must report. In rules, commands and expected texts, {@code LEADER}, {@code ONE} and {@code TWO} are placeholders for the leader and the two followers.
  */
 final class PeerPlay {
 
-  /** Who is blamed. */
+  /**
+   * The member that a finding names, or the whole cluster.
+   */
   enum Role {
     LEADER,
     ONE,
@@ -20,7 +20,9 @@ final class PeerPlay {
     CLUSTER
   }
 
-  /** A finding that may be there. */
+  /**
+   * A finding that is allowed but not required.
+   */
   record May(Role role, String cause) {}
 
   final String name;
@@ -43,13 +45,17 @@ final class PeerPlay {
     return new PeerPlay(name);
   }
 
-  /** A rule of the router for packets that it forwards. */
+  /**
+   * Adds an nftables rule for the packets that the router forwards.
+   */
   PeerPlay rule(String rule) {
     rules.add(rule);
     return this;
   }
 
-  /** A line of shell on the router, before the fault. */
+  /**
+   * Adds a shell command that runs on the router before the fault starts.
+   */
   PeerPlay router(String line) {
     before.add(line);
     return this;
@@ -75,13 +81,17 @@ final class PeerPlay {
     return this;
   }
 
-  /** The first follower's fdatasyncs take 300 ms longer. */
+  /**
+   * Delays each fdatasync of the first follower by 300ms.
+   */
   PeerPlay slowsDisk() {
     slowsDisk = true;
     return this;
   }
 
-  /** The first follower is replaced by a member with an empty disk. */
+  /**
+   * Replaces the first follower with a new member that has an empty disk.
+   */
   PeerPlay replaces() {
     replaces = true;
     return this;
@@ -90,7 +100,9 @@ final class PeerPlay {
   private static final String BETWEEN = "ip saddr { LEADER, ONE } ip daddr { LEADER, ONE } ";
   private static final String LARGE = "meta length > 1400 drop";
 
-  /** What an election looks like, which follows from some of these faults. */
+  /**
+   * The finding causes that an election can produce. Some of these faults trigger an election.
+   */
   private static final String[] ELECTIONS = {"leader-flapping", "no-leader", "overload"};
 
   static List<PeerPlay> all() {

@@ -32,17 +32,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays faults on the paths between real members in network namespaces, and looks whether the
- * sidecar beside the leader names each one and blames nothing else.
+ * Injects faults into the network paths between real etcd members in network namespaces. Verifies that the sidecar next to the leader reports each fault and no other problems.
  */
 class PeersIT {
 
-  /** Plays at a time. */
+  /**
+   * The number of scenarios that run in parallel.
+   */
   private static final int AT_A_TIME = 2;
 
   /**
-   * When this variable is set, all scenarios run on all builds, this many times, and any other
-   * finding fails the test too. That needs an idle machine.
+   * If this environment variable is set, its value is the number of times that every scenario runs on every etcd build. Unexpected findings then also fail the test, so the machine must be idle.
    */
   private static final String ALL = "ETCD_PROBE_ALL_PATHS";
 
@@ -51,7 +51,9 @@ class PeersIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** How long the sidecar sees all members before the fault. */
+  /**
+   * How long the sidecar monitors all members before the fault starts.
+   */
   private static final Duration BEFORE = Duration.ofSeconds(12);
 
   private static final Pattern REACHABLE = Pattern.compile("\"reachable\": ?true");
@@ -59,8 +61,7 @@ class PeersIT {
   private static final List<String> HOSTS = List.of("a", "b", "c");
 
   /**
-   * Puts 8 KB some six times a second at the address, by the gateway for HTTP. It starts no program
-   * for each, which would take a third of a processor. Both words are valid in Base64.
+   * A script that puts an 8 KB value about six times per second through the HTTP gateway at a given address. It does not start a process per request, because that would use a third of a CPU. The key and the value are both valid Base64.
    */
   private static final String LOAD =
       """
@@ -91,7 +92,7 @@ class PeersIT {
   }
 
   @Test
-  void shouldNameEachFaultOfAPathBetweenMembers() throws Exception {
+  void reportsEachNetworkFaultBetweenMembers() throws Exception {
     String rounds = System.getenv(ALL);
     Map<String, List<String>> wrong = new ConcurrentHashMap<>();
     Map<String, List<Double>> seconds = new ConcurrentHashMap<>();
@@ -134,14 +135,16 @@ class PeersIT {
     assertThat(wrong).isEmpty();
   }
 
-  /** The newest build that there is, or all. */
+  /**
+   * Returns all installed etcd builds if {@code all} is true, and otherwise only the newest one.
+   */
   private static List<EtcdBuild> builds(boolean all) {
     List<EtcdBuild> builds = EtcdBuild.all().stream().filter(EtcdBuild::exists).toList();
     return all ? builds : builds.subList(builds.size() - 1, builds.size());
   }
 
   private static Took play(EtcdBuild build, PeerPlay play) throws Exception {
-    // Memory: what the machine's disk does is not what is played here.
+    // Keep etcd's data in memory so that the host's disk does not affect the scenario.
     Path data = Files.createTempDirectory(Path.of("/dev/shm"), "etcd-probe-peers");
     Path folder = Files.createTempDirectory(scratch, "play");
     try (Namespaces net = new Namespaces("a", "b", "c")) {
@@ -222,7 +225,9 @@ class PeersIT {
     }
   }
 
-  /** Waits until all members answer the sidecar. Its start takes some seconds on a slow machine. */
+  /**
+   * Waits until the sidecar can reach all members. The sidecar takes several seconds to start on a slow machine.
+   */
   private static void awaitMembers(Namespaces net, String leader, Path folder) throws Exception {
     String get =
         "bash -c '{ printf \"GET /api/v1/status HTTP/1.0\\r\\n\\r\\n\" >&3; cat <&3; }"
@@ -235,7 +240,9 @@ class PeersIT {
                 .isGreaterThanOrEqualTo(HOSTS.size()));
   }
 
-  /** What a watch on the leader's host does not show of the paths to the others. */
+  /**
+   * Runs {@code check} on the leader's host, and returns a failure message for any missing data about the network paths to the other members.
+   */
   private static List<String> unseen(Namespaces net, Map<Role, String> roles) throws Exception {
     String leader = roles.get(Role.LEADER);
     String said =
@@ -301,12 +308,14 @@ class PeersIT {
             "--listen-client-urls=http://0.0.0.0:2379",
             "--listen-peer-urls=http://0.0.0.0:2380",
             "--initial-cluster-state=" + state,
-            // A member that is behind by more than 5,000 entries and this gets a snapshot.
+            // A member receives a snapshot when it lags by more than this count plus 5,000 entries.
             "--snapshot-count=1000"));
     return net.start(host, folder.resolve("etcd-" + host + "-" + state), command);
   }
 
-  /** Waits until all members serve and one of them leads. */
+  /**
+   * Waits until all members are serving and one is the leader, and returns the host for each role.
+   */
   private static Map<Role, String> roles(Namespaces net) {
     String leader =
         await("a leader")

@@ -5,21 +5,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A fault of a path, and what preflight has to say of it. */
+/**
+ * Describes a fault on a network path, and the results that preflight must report for it.
+ */
 final class Play {
 
   /**
-   * What a check has to be.
+   * The expected result of one check.
    *
-   * @param from the member that probed
+   * @param from the member that sent the probes
    * @param to the member that was probed
-   * @param check the check's name
-   * @param status its status
-   * @param reason found in its reason
+   * @param check the name of the check
+   * @param status the expected status, or several accepted statuses separated by {@code |}
+   * @param reason a pattern that must occur in the check's reason
    */
   record Expected(String from, String to, String check, String status, Pattern reason) {
 
-    /** Whether a check of the report has this status and reason. */
+    /**
+     * Returns whether a check in the report has the expected status and reason.
+     */
     boolean matches(JsonNode result) {
       return List.of(status.split("\\|")).contains(result.at("/status").asText())
           && reason.matcher(result.at("/reason").asText()).find();
@@ -43,30 +47,40 @@ final class Play {
     return new Play(name);
   }
 
-  /** A rule of the router for packets that it forwards. */
+  /**
+   * Adds an nftables rule for the packets that the router forwards.
+   */
   Play rule(String rule) {
     return router("nft 'add rule inet paths through " + rule + "'");
   }
 
-  /** A line of shell on the router. */
+  /**
+   * Adds a shell command to run on the router.
+   */
   Play router(String line) {
     lines.add("r " + line);
     return this;
   }
 
-  /** A line of shell on a host. */
+  /**
+   * Adds a shell command to run on a host.
+   */
   Play host(String name, String line) {
     lines.add(name + " " + line);
     return this;
   }
 
-  /** A rule that holds for 0.7 s of each 3 s. */
+  /**
+   * Sets an nftables rule that is active for 0.7s out of every 3s.
+   */
   Play flapping(String rule) {
     flapping = rule;
     return this;
   }
 
-  /** Nothing else is played meanwhile: on a busy host the check would be inconclusive. */
+  /**
+   * Runs this scenario with no others in parallel, because its check would be inconclusive on a busy host.
+   */
   Play alone() {
     alone = true;
     return this;
@@ -82,13 +96,17 @@ final class Play {
     return this;
   }
 
-  /** The check of the way from a to b, and of no other, must be so. */
+  /**
+   * Expects a check to have the given status and reason in the direction from {@code from} to {@code to}.
+   */
   Play expect(String from, String to, String check, String status, String reason) {
     expected.add(new Expected(from, to, check, status, Pattern.compile(reason)));
     return this;
   }
 
-  /** Checks that the fault may touch, too. */
+  /**
+   * Allows the given checks to report problems too, as side effects of the fault.
+   */
   Play touching(String... checks) {
     touched.addAll(List.of(checks));
     return this;

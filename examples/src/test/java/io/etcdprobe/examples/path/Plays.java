@@ -2,7 +2,9 @@ package io.etcdprobe.examples.path;
 
 import java.util.List;
 
-/** The faults. */
+/**
+ * Lists the network fault scenarios for the preflight tests.
+ */
 final class Plays {
 
   private static final String TO_A = "ip daddr 10.99.1.2 ";
@@ -12,7 +14,9 @@ final class Plays {
 
   private Plays() {}
 
-  /** One of each kind. */
+  /**
+   * Returns one scenario for each kind of fault.
+   */
   static List<Play> few() {
     List<String> kinds =
         List.of(
@@ -139,7 +143,9 @@ final class Plays {
         .touching("loss", "stream", "bandwidth", "mtu", "ports");
   }
 
-  /** The link of b goes through a relay of ours. */
+  /**
+   * Returns a scenario in which b's link passes through the test relay, which adds delay and jitter.
+   */
   private static Play relay(String name, int delay, int jitter, String status, String reason) {
     return Play.of(name)
         .router("ip link set tob down; ip link set tob name near")

@@ -11,13 +11,13 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * An HdrHistogram interval log, version 1.3. It has one line for each interval and phase, tagged
- * with the phase's key. Values are in nanoseconds. HistogramLogAnalyzer, HistogramLogProcessor and
- * the ports in other languages read it.
+ * Writes an HdrHistogram interval log in format version 1.3. The log has one line per interval and phase, tagged with the phase's key. Values are in nanoseconds. HistogramLogAnalyzer, HistogramLogProcessor and the HdrHistogram ports for other languages can read the log.
  */
 public final class HistogramLog implements DiskObserver, AutoCloseable {
 
-  /** Values are written as they are: nanoseconds. */
+  /**
+   * A scale factor of 1, so that values are written in nanoseconds.
+   */
   private static final double NANOS = 1;
 
   private final PrintStream out;
@@ -26,11 +26,11 @@ public final class HistogramLog implements DiskObserver, AutoCloseable {
   private long baseMillis;
 
   /**
-   * Writes the comments that begin a log.
+   * Creates a log and writes its header comments.
    *
-   * @param out the stream to write to; it is closed with the log
-   * @param toolVersion version of etcd-probe
-   * @param command the command that measures
+   * @param out the stream to write to, which is closed when the log is closed
+   * @param toolVersion the version of etcd-probe
+   * @param command the command that takes the measurements
    * @param target the disk or file that is measured
    */
   public HistogramLog(OutputStream out, String toolVersion, String command, String target) {
@@ -48,7 +48,9 @@ public final class HistogramLog implements DiskObserver, AutoCloseable {
     interval(phase.key(), start, end, histogram);
   }
 
-  /** Writes the line of an interval; the tag identifies its phase. */
+  /**
+   * Writes the histogram of one interval as a line. The tag identifies the measured phase.
+   */
   public void interval(String tag, Instant start, Instant end, Histogram histogram) {
     if (!begun) {
       begun = true;
@@ -67,9 +69,9 @@ public final class HistogramLog implements DiskObserver, AutoCloseable {
   }
 
   /**
-   * Ends the log.
+   * Closes the log and its output stream.
    *
-   * @throws IOException if a part of the log could not be written
+   * @throws IOException if any part of the log could not be written
    */
   @Override
   public void close() throws IOException {

@@ -1,4 +1,6 @@
-/** Results for HdrHistogram's own tools: the interval log. */
+/**
+ * Exports results as an interval log that the HdrHistogram tools can read.
+ */
 @NullMarked
 package io.etcdprobe.export.hdr;
 

@@ -30,7 +30,9 @@ public record ClusterRow(ClusterState cluster) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns the leader's name, or a dash. */
+  /**
+   * Returns the leader's name, or a dash if no leader is known.
+   */
   public String leader() {
     WatchReport report = cluster.report();
     return report == null || report.cluster().leader().isEmpty()
@@ -38,13 +40,17 @@ public record ClusterRow(ClusterState cluster) {
         : report.cluster().leader();
   }
 
-  /** Returns how many members respond, such as {@code 2 of 3}, or a dash. */
+  /**
+   * Returns how many members respond, such as {@code 2 of 3}, or a dash if there is no report.
+   */
   public String responding() {
     WatchReport report = cluster.report();
     return report == null ? Formats.UNKNOWN : report.answering() + " of " + report.known();
   }
 
-  /** Returns the finding to act on first. Empty if the cluster is healthy or unreachable. */
+  /**
+   * Returns the most urgent finding, or empty if the cluster is healthy or unreachable.
+   */
   public Optional<Finding> lead() {
     WatchReport report = cluster.report();
     return report == null || report.answering() == 0
@@ -52,7 +58,9 @@ public record ClusterRow(ClusterState cluster) {
         : Headline.of(report).finding();
   }
 
-  /** Returns the cluster's state in a few words. */
+  /**
+   * Returns a short summary of the cluster's state.
+   */
   public String headline() {
     WatchReport report = cluster.report();
     if (report == null) {
@@ -61,7 +69,9 @@ public record ClusterRow(ClusterState cluster) {
     return report.answering() == 0 ? "No member responds" : Headline.of(report).title();
   }
 
-  /** Counts the warnings and critical findings besides the one in the headline. */
+  /**
+   * Counts the warnings and critical findings, excluding the finding in the headline.
+   */
   public long otherFindings() {
     WatchReport report = cluster.report();
     return report == null || lead().isEmpty()

@@ -7,10 +7,14 @@ import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** The view model of {@code watch/disk.jte}, the latencies that the sidecar's probe measured. */
+/**
+ * The view model of {@code watch/disk.jte}, which shows the latencies measured by the sidecar's disk probe.
+ */
 public record DiskCard(DiskProbeReport probe, ElectionTiming timing) {
 
-  /** Returns the probe's state in words. */
+  /**
+   * Returns the display text for the probe's state.
+   */
   public String state() {
     return switch (probe.state()) {
       case STARTING -> "starting";

@@ -23,7 +23,9 @@ public record FindingCard(Finding finding, Instant now) {
     return StatusStyle.of(finding.severity());
   }
 
-  /** Returns the member and the cause. */
+  /**
+   * Returns the title, which names the finding's member and cause.
+   */
   public String title() {
     return Headline.title(finding);
   }
@@ -43,12 +45,16 @@ public record FindingCard(Finding finding, Instant now) {
     return Duration.between(finding.since(), now);
   }
 
-  /** Returns the evidence's key without its unit, which follows the value instead. */
+  /**
+   * Returns a display name for the evidence. The unit suffix of the key is removed because the unit is shown with the value.
+   */
   public static String name(Evidence evidence) {
     return evidence.key().replaceFirst("_(seconds|bytes|ratio)$", "").replace('_', ' ');
   }
 
-  /** Formats the evidence's value in the unit that its key ends with. */
+  /**
+   * Formats the evidence's value in the unit given by the suffix of its key, such as {@code _seconds}.
+   */
   public static String value(Evidence evidence) {
     double value = evidence.value();
     if (!Double.isFinite(value)) {

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 /**
  * The view model of {@code watch/fleet.jte}, which lists many clusters, worst first.
  *
- * @param histories the history of each cluster, by its name
- * @param search space-separated words that must all occur in a cluster's name, labels, members or
- *     findings; empty for all clusters
+ * @param histories returns the history of a cluster, given its name
+ * @param search space-separated words that must all occur in a cluster's name, labels, members or findings. An empty search matches all clusters.
  * @param now the current time
  */
 public record FleetPage(
@@ -29,7 +28,9 @@ public record FleetPage(
   /** The {@code Content-Security-Policy} that the page must be served with. */
   public static final String CONTENT_SECURITY_POLICY = STYLE.livePolicy();
 
-  /** The statuses in the order in which the page counts them. */
+  /**
+   * The statuses, in the order in which the page shows their counts.
+   */
   public static final List<WatchStatus> STATUSES =
       List.of(WatchStatus.CRITICAL, WatchStatus.WARNING, WatchStatus.UNKNOWN, WatchStatus.OK);
 
@@ -52,7 +53,9 @@ public record FleetPage(
     return look().word() + ": " + headline();
   }
 
-  /** Returns the most urgent cluster and its problem, or says that all clusters are healthy. */
+  /**
+   * Returns a headline that names the most urgent cluster and its problem, or says that all clusters are healthy.
+   */
   public String headline() {
     int count = report.clusters().size();
     if (count == 0) {
@@ -64,7 +67,9 @@ public record FleetPage(
         : first.name() + ", " + new ClusterRow(first).headline();
   }
 
-  /** Returns the history strip of a cluster. */
+  /**
+   * Returns the colored strip that shows a cluster's status over time.
+   */
   public StatusStrip strip(ClusterRow row) {
     return new StatusStrip(histories.apply(row.cluster().name()).statuses());
   }

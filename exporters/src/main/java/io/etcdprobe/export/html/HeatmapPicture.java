@@ -15,32 +15,42 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * fdatasyncs over time: time across, latency up, and a colour for the share of the fdatasyncs.
- * Lines mark the heartbeat interval and the stall that can trigger an election. Numbers mark
- * findings.
+ * Draws a heat map of fdatasync latency, with time on the x-axis and latency on the y-axis. A cell's color shows the fraction of calls with that latency. Horizontal lines mark the heartbeat interval and the latency that can trigger an election. Numbered flags mark findings.
  */
 public final class HeatmapPicture {
 
-  /** The legend lists this many findings and counts the rest. */
+  /**
+   * The maximum number of findings that the legend lists. It shows only a count for the rest.
+   */
   private static final int LISTED_FINDINGS = 8;
 
   private static final int ROW = 14;
 
-  /** Room above the cells, for the numbers of the findings. */
+  /**
+   * The space above the cells for the numbers of the findings, in pixels.
+   */
   private static final int TOP = 22;
 
-  /** Length of the line from a number to the cells. */
+  /**
+   * The length of the line from a finding's number down to the cells, in pixels.
+   */
   private static final int FLAG = 6;
 
-  /** Room below the cells, for the times. */
+  /**
+   * The space below the cells for the time labels, in pixels.
+   */
   private static final int AXIS = 20;
 
-  /** Two texts this far apart do not touch, in pixels down and in percent across. */
+  /**
+   * The minimum vertical distance between two labels that keeps them from touching, in pixels. {@code NUMBER} is the horizontal equivalent, in percent of the width.
+   */
   private static final int TEXT = 12;
 
   private static final double NUMBER = 2.5;
 
-  /** What the picture covers, and the distance of the times below it: no more than it needs. */
+  /**
+   * Maps each possible time span, in hours, to the interval between time labels. The heat map uses the shortest span that covers the data.
+   */
   private static final Map<Integer, Duration> HOURS =
       new TreeMap<>(
           Map.of(
@@ -50,7 +60,9 @@ public final class HeatmapPicture {
               12, Duration.ofHours(3),
               24, Duration.ofHours(6)));
 
-  /** The next colour begins at this share of a column's fdatasyncs. */
+  /**
+   * The thresholds between color shades, as fractions of the fdatasync calls in a column.
+   */
   private static final double[] SHADES = {0.01, 0.1, 0.5};
 
   private final Heatmap map;
@@ -92,7 +104,9 @@ public final class HeatmapPicture {
     return row;
   }
 
-  /** The row that a latency is in. */
+  /**
+   * Returns the index of the row that contains the given latency.
+   */
   private static int row(long nanos) {
     return (int) Heatmap.BOUNDS.stream().filter(bound -> bound < nanos).count();
   }
@@ -144,7 +158,9 @@ public final class HeatmapPicture {
     return 100 * Math.clamp(share, 0, 1);
   }
 
-  /** Logarithmic: each row ends at twice the latency of the one below. */
+  /**
+   * Returns the y coordinate of a latency. The scale is logarithmic, so the latency doubles with each row.
+   */
   private double y(double nanos) {
     double rows = 1 + Math.log(nanos / Heatmap.BOUNDS.getFirst()) / Math.log(2);
     return TOP + Math.clamp(topRow + 1 - rows, 0, topRow - bottomRow + 1) * ROW;
@@ -171,7 +187,7 @@ public final class HeatmapPicture {
   }
 
   /**
-   * The cells of each colour. Neighbours of one colour are one line, which keeps the page small.
+   * Returns the SVG path data for each color. Adjacent cells of the same color are merged into one line to keep the page small.
    */
   private Map<String, String> runs() {
     Map<String, StringBuilder> runs = new TreeMap<>();
@@ -208,7 +224,9 @@ public final class HeatmapPicture {
     }
   }
 
-  /** The colour of a cell; empty without an fdatasync. */
+  /**
+   * Returns the CSS class for a cell's color, or an empty string if the cell has no fdatasync calls.
+   */
   private String style(Column column, int row) {
     if (column.counts().get(row) == 0) {
       return "";

@@ -9,9 +9,7 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * The geometry of {@code watch/latency.jte}: a histogram of latencies on a logarithmic axis, with
- * the limits of the cluster's timing. Heights are logarithmic too, so that a single stall among
- * thousands of samples is visible. Coordinates are in the units of the SVG's view box.
+ * Computes the geometry for {@code watch/latency.jte}, a latency histogram with a logarithmic axis and markers for the cluster's timing limits. Bar heights are logarithmic too, so that a single stall among thousands of samples is visible. Coordinates are in SVG view box units.
  */
 public final class LatencyPicture {
 
@@ -28,24 +26,32 @@ public final class LatencyPicture {
   /** A vertical line from {@code top} to the axis, and its label. */
   public record Marker(String style, double x, double top, Label label) {}
 
-  /** A text, with its SVG {@code text-anchor}. */
+  /**
+   * A text label with its position and SVG {@code text-anchor}.
+   */
   public record Label(String text, double x, double y, String anchor) {}
 
-  /** A bar that stands on the axis. */
+  /**
+   * A histogram bar that rises from the horizontal axis.
+   */
   public record Bar(String style, double x, double width, double height) {}
 
   private final LatencyProfile profile;
   private final ElectionTiming timing;
   private final Axis axis;
 
-  /** Lays out a profile that has at least one sample. */
+  /**
+   * Lays out the histogram of a latency profile, which must have at least one sample.
+   */
   public LatencyPicture(LatencyProfile profile, ElectionTiming timing) {
     this.profile = profile;
     this.timing = timing;
     axis = Axis.of(profile, timing);
   }
 
-  /** Where the axis begins and ends: powers of ten, in nanoseconds. */
+  /**
+   * The latency axis. It ranges from 10^first to 10^last nanoseconds.
+   */
   private record Axis(int first, int last) {
 
     static Axis of(LatencyProfile profile, ElectionTiming timing) {
@@ -60,7 +66,9 @@ public final class LatencyPicture {
       return LEFT + Math.clamp(share, 0, 1) * (RIGHT - LEFT);
     }
 
-    /** Lower edge of a bar. */
+    /**
+     * Returns the latency at the lower edge of a bar, in nanoseconds.
+     */
     double edge(int bar) {
       return Math.pow(10, first + bar / (double) BARS_PER_DECADE);
     }
@@ -131,8 +139,7 @@ public final class LatencyPicture {
   }
 
   /**
-   * The colour of a bar, by its upper edge: a bar that reaches beyond a limit may contain a sample
-   * beyond it.
+   * Returns the CSS class for a bar's color. The bar's upper edge determines the color, because a bar that extends past a limit may contain a sample above that limit.
    */
   private String look(double nanos) {
     return nanos > timing.leadershipAtRiskNanos()
@@ -141,8 +148,7 @@ public final class LatencyPicture {
   }
 
   /**
-   * Returns the limits. Labels are on the side with more room, in rows such that no line crosses a
-   * label.
+   * Returns the markers for the heartbeat and election limits. The labels go on the side with more space, in separate rows so that no line crosses a label.
    */
   public List<Marker> limits() {
     boolean left = axis.x(timing.leadershipAtRiskNanos()) > (LEFT + RIGHT) / 2.0;

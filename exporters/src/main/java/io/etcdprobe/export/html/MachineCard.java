@@ -8,15 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The view model of {@code watch/machine.jte}, the local member's machine. */
+/**
+ * The view model of {@code watch/machine.jte}, which shows the host of the local member.
+ */
 public record MachineCard(HostReading host) {
 
-  /** Returns the used fraction of a volume whose size is known. */
+  /**
+   * Returns the fraction of the volume that is in use. The volume's size must be known.
+   */
   public double volumeUsed() {
     return 1 - (double) host.volume().freeBytes() / host.volume().sizeBytes();
   }
 
-  /** Returns the pressure and steal times that the kernel reports, by their labels. */
+  /**
+   * Returns the pressure stall and CPU steal times that the kernel reports, keyed by display label.
+   */
   public Map<String, Duration> waits() {
     Map<String, Duration> waits = new LinkedHashMap<>();
     put(waits, "CPU pressure", host.pressure().cpuNanos());

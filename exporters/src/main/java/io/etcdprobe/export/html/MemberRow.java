@@ -6,8 +6,7 @@ import io.etcdprobe.export.text.Quantity;
 import java.util.List;
 
 /**
- * The view model of one member in {@code watch/members.jte}. A member that does not respond shows
- * no values, because its last ones are out of date.
+ * The view model of one member in {@code watch/members.jte}. No values are shown for a member that does not respond, because its last values are out of date.
  */
 public record MemberRow(MemberReport member, WatchReport report) {
 
@@ -16,7 +15,9 @@ public record MemberRow(MemberReport member, WatchReport report) {
     return StatusStyle.of(report.of(member.name()).status());
   }
 
-  /** Returns the member's role, or says that it does not respond. */
+  /**
+   * Returns the member's role, or "not responding" if the member is unreachable.
+   */
   public String role() {
     return member.reachable() ? member.role() : "not responding";
   }
@@ -26,7 +27,9 @@ public record MemberRow(MemberReport member, WatchReport report) {
     return member.troubles().values().stream().distinct().toList();
   }
 
-  /** Formats the latency of a source, such as {@code put}, or says that its request failed. */
+  /**
+   * Formats the latency of a measurement such as {@code put}, or returns "failed" if its request failed.
+   */
   public String latency(String source) {
     if (!member.reachable()) {
       return Formats.UNKNOWN;
@@ -34,7 +37,9 @@ public record MemberRow(MemberReport member, WatchReport report) {
     return failed(source) ? "failed" : Formats.latency(member.latency().get(source));
   }
 
-  /** Returns whether a member that responds, and should serve this request, failed it. */
+  /**
+   * Returns whether the given request failed even though the member is reachable and should serve it.
+   */
   public boolean failed(String source) {
     return member.reachable()
         && !member.role().equals("learner")

@@ -14,13 +14,19 @@ import java.util.stream.Collectors;
  */
 public final class Plot {
 
-  /** The distance between a text and its position, in pixels. */
+  /**
+   * The horizontal gap between a label and its anchor point, in pixels.
+   */
   private static final int GAP = 4;
 
-  /** A position: percent from the left, pixels from the top. */
+  /**
+   * A position, with x in percent from the left edge and y in pixels from the top.
+   */
   public record Spot(double x, double y) {}
 
-  /** The part of a text that is at its position. */
+  /**
+   * The horizontal alignment of a label relative to its position.
+   */
   public enum Anchor {
     START(GAP),
     MIDDLE(0),
@@ -43,7 +49,9 @@ public final class Plot {
     }
   }
 
-  /** A shape. The template has one branch for each kind. */
+  /**
+   * A shape in the chart. The template has one branch for each type of shape.
+   */
   public sealed interface Shape {}
 
   public record Line(String style, Spot from, Spot to) implements Shape {}
@@ -67,8 +75,8 @@ public final class Plot {
   /**
    * Creates an empty chart.
    *
-   * @param description the chart's content in words, for screen readers
-   * @param height in pixels
+   * @param description a text description of the chart, for screen readers
+   * @param height the height in pixels
    */
   public Plot(String title, String description, int height) {
     this.title = title;
@@ -113,12 +121,16 @@ public final class Plot {
     shapes.add(new Dot(style, center));
   }
 
-  /** Adds a text. */
+  /**
+   * Adds a text label.
+   */
   public void text(String style, Spot at, Anchor anchor, String text) {
     shapes.add(new Text(style, at, anchor, text));
   }
 
-  /** Adds a line through the positions. */
+  /**
+   * Adds a line that connects the given positions.
+   */
   public void curve(String style, List<Spot> spots) {
     shapes.add(new Polyline(style, points(spots), false));
   }
@@ -129,10 +141,9 @@ public final class Plot {
   }
 
   /**
-   * Adds a grid of equal cells that fills the width.
+   * Adds a grid of equally sized cells that fills the chart's width.
    *
-   * @param paths SVG path data by style, with a line for each run of cells in a row. A cell is one
-   *     unit wide and one unit high.
+   * @param paths the SVG path data for each style, with one line for each sequence of adjacent cells in a row. A cell is one unit wide and one unit high.
    */
   public void cells(int top, int tall, int columns, int rows, Map<String, String> paths) {
     shapes.add(new Cells(top, tall, columns, rows, paths));

@@ -9,7 +9,9 @@ import java.util.Locale;
  */
 public record RatioBar(double ratio) {
 
-  /** etcd-probe warns at this share of a database's quota; 95 % is critical. */
+  /**
+   * The fraction of the database quota at which etcd-probe warns. At 95%, the finding becomes critical.
+   */
   private static final double WARNING = 0.8;
 
   private static final double CRITICAL = 0.95;

@@ -7,12 +7,14 @@ import io.etcdprobe.core.watch.history.ClusterHistory;
 /**
  * The view model of {@code watch/recording.jte}, the status page of a replayed trace.
  *
- * @param description says what the recording shows, in full sentences
- * @param history the latencies up to the report
+ * @param description a description of the recording, in full sentences
+ * @param history the latencies up to the time of the report
  */
 public record RecordingPage(String description, WatchReport report, ClusterHistory history) {
 
-  /** Renders the page. It needs {@link StatusPage#CONTENT_SECURITY_POLICY}. */
+  /**
+   * Renders the page, which must be served with {@link StatusPage#CONTENT_SECURITY_POLICY}.
+   */
   public String render() {
     return Templates.render("watch/recording.jte", this);
   }

@@ -20,11 +20,15 @@ public record Runbook(List<Block> blocks) {
   public static final String CONTENT_SECURITY_POLICY =
       StatusPage.STYLE.policy() + "; frame-ancestors 'none'";
 
-  /** Matches fenced code, or else the text up to the next blank line. */
+  /**
+   * Matches either a fenced code block or the text up to the next blank line.
+   */
   private static final Pattern BLOCK =
       Pattern.compile("(?s)```[a-z]*\n(.*?)\n```|(\\S.*?)(?=\n\n|\\Z)");
 
-  /** A part of the page. The template has one branch for each kind. */
+  /**
+   * A block of the page, such as a heading or a paragraph. The template has one branch for each type of block.
+   */
   public sealed interface Block {}
 
   public record Heading(int level, String text) implements Block {

@@ -6,13 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A part of a sentence, for {@code watch/spans.jte}.
+ * A piece of inline text, rendered by {@code watch/spans.jte}.
  *
- * @param anchor the target of a link within the page; otherwise empty
+ * @param anchor the target of a link within the page, or empty if the span is not a link
  */
 public record Span(Kind kind, String text, String anchor) {
 
-  /** How a span is shown. */
+  /**
+   * The display style of a span.
+   */
   public enum Kind {
     TEXT,
     CODE,
@@ -23,7 +25,9 @@ public record Span(Kind kind, String text, String anchor) {
 
   private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|\\[([^\\]]+)]\\(([^)]+)\\)");
 
-  /** Splits a finding's advice. Text in backticks is a command if it follows a colon. */
+  /**
+   * Splits a finding's advice into spans. Text in backticks is treated as a command if it follows a colon.
+   */
   public static List<Span> ofAdvice(String advice) {
     List<Span> spans = new ArrayList<>();
     String[] parts = advice.split("`", -1);
@@ -33,7 +37,8 @@ public record Span(Kind kind, String text, String anchor) {
         command = parts[i - 1].stripTrailing().endsWith(":") || (command && parts[i - 1].isBlank());
         spans.add(new Span(command ? Kind.COMMAND : Kind.CODE, parts[i], ""));
       } else {
-        // The period after a command would stand alone at the start of the next line.
+        // Drop punctuation after a command, because it would appear alone at the start of the next
+        // line.
         spans.add(
             new Span(Kind.TEXT, command ? parts[i].replaceFirst("^[.,;]", "") : parts[i], ""));
       }
@@ -41,7 +46,9 @@ public record Span(Kind kind, String text, String anchor) {
     return spans;
   }
 
-  /** Splits a line of Markdown. A link to another file becomes text, because that is not served. */
+  /**
+   * Splits a line of Markdown into spans. Links to other files become plain text because those files are not served.
+   */
   static List<Span> ofMarkdown(String line) {
     List<Span> spans = new ArrayList<>();
     Matcher markup = MARKUP.matcher(line);

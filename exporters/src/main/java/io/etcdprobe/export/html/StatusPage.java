@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of {@code watch/status.jte}, the sidecar's status page. The page refreshes itself.
  *
- * @param report the latest report, or null before the first
- * @param heatmap the fdatasyncs of the last day, or null before the first report
- * @param history the latencies of the last minutes
- * @param now the current time, for the report's age
- * @param links the names of other pages, by their relative URLs
+ * @param report the latest report, or null before the first report
+ * @param heatmap the fdatasync latencies of the last 24 hours, or null before the first report
+ * @param history the latencies of the last few minutes
+ * @param now the current time, used to compute the report's age
+ * @param links the names of other pages, keyed by relative URL
  */
 public record StatusPage(
     @Nullable SidecarReport report,
@@ -26,13 +26,19 @@ public record StatusPage(
     Instant now,
     Map<String, String> links) {
 
-  /** Seconds after which a browser refreshes the page. */
+  /**
+   * The interval at which the browser refreshes the page, in seconds.
+   */
   public static final int REFRESH_SECONDS = 5;
 
-  /** The script that refreshes a page in place. The page must contain it unchanged. */
+  /**
+   * The script that refreshes a page in place. The page must contain it unchanged, because the Content-Security-Policy allows it by its hash.
+   */
   public static final String SCRIPT = StyleSheet.read(StatusPage.class, "refresh.js");
 
-  /** Longest age of a current report. */
+  /**
+   * A report that is older than this counts as stale.
+   */
   private static final Duration STALE = Duration.ofSeconds(15);
 
   /** The page's CSS. */
@@ -66,7 +72,9 @@ public record StatusPage(
         + (report == null ? "Waiting for the first report" : Headline.of(report.watch()).title());
   }
 
-  /** Returns the report's age, or zero without a report. */
+  /**
+   * Returns the report's age, or zero if there is no report.
+   */
   public Duration age() {
     return report == null ? Duration.ZERO : Duration.between(report.watch().time(), now);
   }

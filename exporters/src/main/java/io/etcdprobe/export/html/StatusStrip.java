@@ -7,16 +7,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The view model of {@code watch/strip.jte}, a cluster's status over time.
+ * The view model of {@code watch/strip.jte}, which shows a cluster's status over time.
  *
- * @param minutes the worst status of each minute, oldest first; empty without a report
+ * @param minutes the worst status of each minute, oldest first. An entry is empty if there was no report in that minute.
  */
 public record StatusStrip(List<Optional<WatchStatus>> minutes) {
 
-  /** Consecutive minutes with the same status. */
+  /**
+   * A sequence of consecutive minutes with the same status.
+   */
   public record Run(StatusStyle look, int from, int length) {}
 
-  /** Returns the runs, oldest first. Minutes without a report are left out. */
+  /**
+   * Groups consecutive minutes with the same status, oldest first. Minutes without a report are omitted.
+   */
   public List<Run> runs() {
     List<Run> runs = new ArrayList<>();
     int from = 0;

@@ -4,7 +4,9 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchStatus;
 
-/** Colour, sign and word of each status. Colour is never the only sign. */
+/**
+ * Defines the color, symbol and word for each status. A status is never indicated by color alone.
+ */
 public enum StatusStyle {
   GOOD("good", "\u2713", "OK", "1d7a46"),
   INFO("info", "i", "INFO", "2f6690"),
@@ -34,7 +36,9 @@ public enum StatusStyle {
     };
   }
 
-  /** The style of a status, with the status's own word. */
+  /**
+   * Returns the style that corresponds to the given status.
+   */
   public static StatusStyle of(Status status) {
     return switch (status) {
       case OK -> GOOD;
@@ -53,12 +57,16 @@ public enum StatusStyle {
     };
   }
 
-  /** The class in the style sheet. */
+  /**
+   * Returns the CSS class.
+   */
   public String style() {
     return style;
   }
 
-  /** A sign of one character. */
+  /**
+   * Returns the one-character symbol for the status.
+   */
   public String sign() {
     return sign;
   }

@@ -8,7 +8,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** The style sheet of a page: common rules and those of this page. It is written into the page. */
+/**
+ * Holds the CSS that is inlined into a page, made up of the common rules and the page's own rules.
+ */
 public final class StyleSheet {
 
   private final String text;
@@ -18,36 +20,38 @@ public final class StyleSheet {
   }
 
   /**
-   * Reads the sheet of a page.
+   * Loads the style sheet of a page.
    *
-   * @param page the class that has the sheet beside it
-   * @param name the sheet's file name
+   * @param page a class in the same package as the CSS resource
+   * @param name the file name of the CSS resource
    */
   public static StyleSheet of(Class<?> page, String name) {
     return new StyleSheet(read(StyleSheet.class, "look.css") + read(page, name));
   }
 
-  /** Reads the sheet of a page that refreshes itself, which has some more common rules. */
+  /**
+   * Loads the style sheet of a page that refreshes itself, including the additional common rules for such pages.
+   */
   static StyleSheet live(String name) {
     return new StyleSheet(of(StyleSheet.class, "live.css").text + read(StyleSheet.class, name));
   }
 
-  /** Returns the CSS. The page must contain it unchanged, because the policy has its hash. */
+  /**
+   * Returns the CSS. The page must contain it unchanged, because the Content-Security-Policy allows it by its hash.
+   */
   public String text() {
     return text;
   }
 
   /**
-   * A {@code Content-Security-Policy} that allows the page this style, an icon in the page itself,
-   * and nothing else.
+   * Returns a {@code Content-Security-Policy} that allows only this style sheet and an inline icon.
    */
   public String policy() {
     return policy("'none'");
   }
 
   /**
-   * Returns the policy of a page that refreshes itself. It also allows the refresh script by its
-   * hash, and requests and forms to the page's own server.
+   * Returns the Content-Security-Policy for a page that refreshes itself. It also allows the refresh script by its hash, and requests and form submissions to the page's own server.
    */
   String livePolicy() {
     return policy("'self'")

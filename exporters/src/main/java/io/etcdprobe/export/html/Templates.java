@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders the jte templates in {@code src/main/jte}, which the build compiles to classes.
  *
- * <p>jte escapes every value. Put external text, such as a member's name, in {@code <bdi>} too, so
- * that it cannot change the writing direction of the text after it.
+ * <p>jte escapes every value. Templates should also wrap external text, such as a member's name, in {@code <bdi>}, so that it cannot change the writing direction of the text that follows.
  */
 public final class Templates {
 
@@ -37,15 +36,21 @@ public final class Templates {
     return page.toString();
   }
 
-  /** Returns a template as content for another one, for when its name is known only at run time. */
+  /**
+   * Returns a template as content to embed in another template. Use this when the template's name is known only at run time.
+   */
   public static Content include(String name, Map<String, Object> parameters) {
     return output -> ENGINE.render(name, parameters, output);
   }
 
-  /** Replaces the characters that HTML forbids even when escaped. jte passes them through. */
+  /**
+   * Replaces characters that are not allowed in HTML even when escaped, because jte passes them through unchanged.
+   */
   private static final class ValidCharacterOutput extends OwaspHtmlTemplateOutput {
 
-    /** Control characters other than newline and tab, and unpaired surrogates. */
+    /**
+     * Matches unpaired surrogates and all control characters except newline and tab.
+     */
     private static final Pattern FORBIDDEN = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]");
 
     ValidCharacterOutput(TemplateOutput output) {

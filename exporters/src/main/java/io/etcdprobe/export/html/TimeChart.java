@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The view model of {@code watch/chart.jte}: a line for each member's latency, on a logarithmic
- * scale. The time axis grows with the data, so the chart is readable from the first seconds.
+ * The view model of {@code watch/chart.jte}, which draws one latency line per member on a logarithmic scale. The time axis grows with the data, so the chart is readable after only a few seconds.
  */
 public final class TimeChart {
 
@@ -29,7 +28,9 @@ public final class TimeChart {
 
   private static final int MOST_TICKS = 5;
 
-  /** Points further apart are not joined. An idle sidecar polls its peers every 96s. */
+  /**
+   * Points that are further apart than this are not connected. The limit exceeds the 96s interval at which an idle sidecar polls its peers.
+   */
   private static final Duration GAP = Duration.ofMinutes(2);
 
   private static final List<Duration> SPANS =
@@ -45,10 +46,14 @@ public final class TimeChart {
   private final boolean marksFailures;
   private final Duration span;
 
-  /** Where the latency axis ends. The rows of failed requests are above it. */
+  /**
+   * The y coordinate of the top of the latency axis. Failed requests are drawn in rows above it.
+   */
   private final int top;
 
-  /** The ends of the latency axis, as powers of ten in nanoseconds. */
+  /**
+   * The latency axis ranges from 10^low to 10^high nanoseconds.
+   */
   private final int low;
 
   private final int high;
@@ -69,7 +74,9 @@ public final class TimeChart {
     high = (int) Math.ceil(Math.log10(Math.clamp(range.getMax(), 1e8, 1e11)));
   }
 
-  /** Returns the charts of test requests and of fsyncs, with the same time axis. */
+  /**
+   * Returns one chart for test request latency and one for fsync latency, both with the same time axis.
+   */
   public static List<TimeChart> of(ClusterHistory history) {
     List<LatencySeries> requests = history.requests();
     List<LatencySeries> fsyncs = history.fsyncs();
@@ -100,7 +107,9 @@ public final class TimeChart {
         .summaryStatistics();
   }
 
-  /** Returns what the chart shows. */
+  /**
+   * Returns the chart's title, such as "Write latency".
+   */
   public String subject() {
     return subject;
   }
@@ -167,7 +176,9 @@ public final class TimeChart {
     }
   }
 
-  /** Draws a bar at the top for each run of failed requests. Each member has its own row. */
+  /**
+   * Draws a bar at the top of the chart for each sequence of consecutive failed requests. Each member has its own row.
+   */
   private void markFailures(Plot plot, List<Point> points, int index) {
     int y = TOP - FAILURE_ROW + FAILURE_ROW * (index % COLORS);
     int first = 0;

@@ -8,13 +8,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The view model of {@code watch/banner.jte}: what is wrong with a cluster, and what to do. */
+/**
+ * The view model of {@code watch/banner.jte}, which shows a cluster's main problem and the recommended action.
+ */
 public record Verdict(WatchReport report) {
 
-  /** The banner names this many findings besides the first. */
+  /**
+   * The maximum number of findings that the banner lists in addition to the main finding.
+   */
   private static final int NAMED = 3;
 
-  /** Returns the member and the reason. */
+  /**
+   * Returns the banner's title, which names the affected member and the problem.
+   */
   public String title() {
     return Headline.of(report).title();
   }
@@ -27,7 +33,9 @@ public record Verdict(WatchReport report) {
         .orElse(null);
   }
 
-  /** Returns the first few of the other warnings and critical findings. */
+  /**
+   * Returns the first few warnings and critical findings other than the main finding.
+   */
   public List<FindingCard> others() {
     return rest().limit(NAMED).map(finding -> new FindingCard(finding, report.time())).toList();
   }
@@ -43,7 +51,9 @@ public record Verdict(WatchReport report) {
         .filter(finding -> finding.severity() != Severity.INFO && !finding.equals(lead));
   }
 
-  /** Returns the first error of a request, which explains an unknown status. May be empty. */
+  /**
+   * Returns the first request error, to explain an unknown status, or an empty string if there is none.
+   */
   public String firstError() {
     return report.members().stream()
         .map(member -> new MemberRow(member, report))

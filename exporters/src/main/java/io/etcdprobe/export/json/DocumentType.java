@@ -30,13 +30,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A kind of JSON document. Its keys are the components of a record; {@code
- * NAME-VERSION.schema.json} beside this class and the tables of docs/reference/json.md are
- * generated from the same record. Within a version no key is removed and none changes its meaning.
+ * Defines a type of JSON document whose keys are the components of a record. The file {@code NAME-VERSION.schema.json} in this package and the tables in docs/reference/json.md are generated from the same record. Within one version, keys are never removed and never change their meaning.
  *
- * @param name the command that writes it
- * @param type the record
- * @param <R> the record
+ * @param name the name of the document type, which is usually the command that writes it
+ * @param type the record class
+ * @param <R> the record type
  */
 public record DocumentType<R extends Record>(String name, Class<R> type) {
 
@@ -62,38 +60,56 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<Explanation> EXPLAIN =
       new DocumentType<>("explain", Explanation.class);
 
-  /** A line of {@code etcd-probe watch}. */
+  /**
+   * One line of the output of {@code etcd-probe watch}.
+   */
   public static final DocumentType<WatchReport> WATCH =
       new DocumentType<>("watch", WatchReport.class);
 
-  /** Many clusters. */
+  /**
+   * The summary of a fleet of clusters.
+   */
   public static final DocumentType<FleetSummary> FLEET =
       new DocumentType<>("fleet", FleetSummary.class);
 
-  /** Everything that a sidecar knows. */
+  /**
+   * The full status of a sidecar.
+   */
   public static final DocumentType<SidecarStatus> SIDECAR =
       new DocumentType<>("sidecar", SidecarStatus.class);
 
-  /** The findings that a sidecar has. */
+  /**
+   * The current findings of a sidecar.
+   */
   public static final DocumentType<FindingsSummary> FINDINGS =
       new DocumentType<>("findings", FindingsSummary.class);
 
-  /** The fdatasyncs of the last day, from a sidecar. */
+  /**
+   * A sidecar's heat map of fdatasync latencies over the last 24 hours.
+   */
   public static final DocumentType<Heatmap> HEATMAP = new DocumentType<>("heatmap", Heatmap.class);
 
-  /** The answer of {@code etcd-probe can-stop}. */
+  /**
+   * The result of {@code etcd-probe can-stop}.
+   */
   public static final DocumentType<StopAnswer> CAN_STOP =
       new DocumentType<>("can-stop", StopAnswer.class);
 
-  /** A line of a sidecar's events. */
+  /**
+   * One line of a sidecar's event log that reports a change in a finding.
+   */
   public static final DocumentType<FindingEvent> EVENT =
       new DocumentType<>("event", FindingEvent.class);
 
-  /** A line of a sidecar's events about {@code --protect}. */
+  /**
+   * One line of a sidecar's event log that reports a decision of {@code --protect}.
+   */
   public static final DocumentType<ProtectionEvent> PROTECTION =
       new DocumentType<>("protection", ProtectionEvent.class);
 
-  /** All kinds. */
+  /**
+   * All document types.
+   */
   public static final List<DocumentType<?>> ALL =
       List.of(
           CHECK,
@@ -111,13 +127,15 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           PROTECTION,
           CAN_STOP);
 
-  /** Name and version of the format, such as {@code etcd-probe/disk/v1}. */
+  /**
+   * Returns the name and version of the format, such as {@code etcd-probe/disk/v1}.
+   */
   public String schema() {
     return "etcd-probe/" + name + "/v1";
   }
 
   /**
-   * Writes a document and a line feed, and leaves the stream open.
+   * Writes the document as indented JSON followed by a newline. Leaves the stream open.
    *
    * @throws IOException if the stream cannot be written
    */
@@ -128,8 +146,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   }
 
   /**
-   * Writes {@link #line} and a line feed in one call, so that a reader of a file or pipe gets whole
-   * lines. Flushes, and leaves the stream open.
+   * Writes {@link #line} and a newline in a single call, so that a reader of the file or pipe gets complete lines. Flushes the stream and leaves it open.
    *
    * @throws IOException if the stream cannot be written
    */
@@ -149,10 +166,14 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
     out.flush();
   }
 
-  /** Puts the name of the format before the keys of a result. */
+  /**
+   * Wraps a result so that the {@code schema} key is written before the result's own keys.
+   */
   record Document(String schema, @JsonUnwrapped Object result) {}
 
-  /** A document on one line. Line feeds in names and texts are escaped. */
+  /**
+   * Returns the document as a single line of JSON. Newlines in names and texts are escaped.
+   */
   public String line(R result) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try {
@@ -164,10 +185,9 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   }
 
   /**
-   * Reads what {@link #write} wrote. Writing it again gives the same document.
+   * Reads a document that was written by {@link #write}. Writing the result again produces the same document.
    *
-   * @throws ResultException if it is another document, or if something in it is missing or cannot
-   *     be
+   * @throws ResultException if the document is of another type, or if a value is missing or invalid
    */
   public R read(ResultObject result) throws ResultException {
     if (!result.isOf(schema())) {

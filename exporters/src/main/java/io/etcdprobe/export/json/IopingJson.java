@@ -25,11 +25,9 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ioping's JSON: one array with an object for each request and for each set of statistics, in
- * ioping's own layout. Our additional keys ({@code percentiles}, {@code histogram}, {@code
- * verdict}) appear only if the user asked for them.
+ * Writes results in ioping's JSON format, which is one array with an object for each request and for each set of statistics. The keys that etcd-probe adds ({@code percentiles}, {@code histogram} and {@code verdict}) appear only if the user requested them.
  *
- * @param <T> receives the text and can be flushed
+ * @param <T> the type of the output, which accepts text and can be flushed
  */
 public final class IopingJson<T extends Appendable & Flushable> implements RequestObserver {
 
@@ -45,11 +43,13 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
   private boolean first = true;
 
   /**
-   * @param quiet whether single requests are left out
-   * @param percentiles whether to add quantiles
-   * @param histogram whether to add the distribution
-   * @param clock the time of a line
-   * @param localTime formats that time
+   * Creates a writer for ioping's JSON format.
+   *
+   * @param quiet whether individual requests are omitted
+   * @param percentiles whether to add latency percentiles
+   * @param histogram whether to add the latency histogram
+   * @param clock supplies the timestamp of each JSON object
+   * @param localTime formats that timestamp as local time
    */
   public IopingJson(
       T out,
@@ -103,7 +103,9 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     }
   }
 
-  /** Writes the statistics of the whole run and ends the array. */
+  /**
+   * Writes the statistics of the whole run and closes the JSON array.
+   */
   public void end(RequestReport report) {
     StringBuilder text = statistics(report.statistics(), report.latencies());
     if (report.verdict() != null) {
@@ -168,7 +170,9 @@ public final class IopingJson<T extends Appendable & Flushable> implements Reque
     }
   }
 
-  /** Pairs of a latency in nanoseconds, to three digits, and how many requests took it. */
+  /**
+   * Formats the histogram as a JSON array of [latency, request count] pairs. Latencies are in nanoseconds, with three significant digits.
+   */
   private static String buckets(Histogram histogram) {
     StringBuilder text = new StringBuilder("[");
     String separator = "";

@@ -1,17 +1,20 @@
 package io.etcdprobe.export.json;
 
 /**
- * A file is no result of ours, or not a whole one. The message describes what is wrong with it, in
- * words that follow the file's name: {@code it ends in the middle}.
+ * Thrown when a file is not a complete and valid etcd-probe result. The message describes the problem and is worded to follow the file name, for example {@code it is truncated}.
  */
 public final class ResultException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** The file decides how long a text is that the message quotes. */
+  /**
+   * The maximum message length. A limit is needed because a message may quote text of any length from the file.
+   */
   private static final int LONGEST = 250;
 
-  /** Cuts the message if it is too long for a line or two. */
+  /**
+   * Creates an exception. The message is truncated if it is too long for one or two lines.
+   */
   public ResultException(String message) {
     super(message.length() > LONGEST ? message.substring(0, LONGEST) + "..." : message);
   }

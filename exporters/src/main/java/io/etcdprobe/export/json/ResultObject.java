@@ -11,12 +11,16 @@ import io.etcdprobe.core.common.json.Json;
 import java.io.IOException;
 import java.util.Objects;
 
-/** A JSON document that somebody gave us. {@link DocumentType#read} makes a record of it. */
+/**
+ * A parsed JSON document from an external source. {@link DocumentType#read} converts it to a record.
+ */
 public final class ResultObject {
 
   private static final int DEEPEST = 50;
 
-  /** A disk's result has some 10,000 tokens, a preflight of seven members as many. */
+  /**
+   * The maximum number of JSON tokens in a document. A disk result or a preflight result for seven members has about 10,000 tokens.
+   */
   private static final long MOST_TOKENS = 500_000;
 
   private static final JsonFactory FACTORY =
@@ -28,7 +32,9 @@ public final class ResultObject {
                   .build())
           .build();
 
-  /** A fault so near to the end is half a word, such as {@code fals}. */
+  /**
+   * A syntax error within this many bytes of the end is treated as truncation, because it is a cut-off literal such as {@code fals}.
+   */
   private static final int LONGEST_WORD = 6;
 
   private final JsonNode tree;
@@ -38,9 +44,9 @@ public final class ResultObject {
   }
 
   /**
-   * Reads a document that consists of one object.
+   * Parses a document that consists of exactly one JSON object.
    *
-   * @throws ResultException if it does not
+   * @throws ResultException if the document is not exactly one valid JSON object
    */
   public static ResultObject parse(byte[] document) throws ResultException {
     try (JsonParser parser = FACTORY.createParser(document)) {
@@ -69,16 +75,18 @@ public final class ResultObject {
     return tree;
   }
 
-  /** The format that the document names, such as {@code etcd-probe/disk/v1}; empty without one. */
+  /**
+   * Returns the format that the document declares, such as {@code etcd-probe/disk/v1}, or an empty string if it declares none.
+   */
   public String schema() {
     return Objects.requireNonNullElse(tree.path("schema").textValue(), "");
   }
 
   /**
-   * Whether the document has a format that the caller reads.
+   * Returns whether the document has the given format.
    *
-   * @param known the format, such as {@code etcd-probe/disk/v1}
-   * @throws ResultException if it has a later version of that format
+   * @param known the format that the caller can read, such as {@code etcd-probe/disk/v1}
+   * @throws ResultException if the document has a newer version of that format
    */
   public boolean isOf(String known) throws ResultException {
     String schema = schema();

@@ -1,4 +1,6 @@
-/** Results for programs: documented JSON with a schema, and what reads it again. */
+/**
+ * Writes results as JSON with a documented schema, and reads them back.
+ */
 @NullMarked
 package io.etcdprobe.export.json;
 

@@ -22,9 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines that a thread of their own writes, so that a full disk or a pipe without a reader delays
- * nobody else. The thread ends when there was nothing to write for a while. A line that finds no
- * place in the queue, or that cannot be written, is dropped and counted.
+ * Writes lines on a dedicated thread, so that a full disk or a pipe without a reader never blocks the caller. The thread exits when it has been idle for a while. A line is dropped and counted if the queue is full or the write fails.
  */
 public final class LineSink implements AutoCloseable {
 
@@ -33,10 +31,14 @@ public final class LineSink implements AutoCloseable {
   private static final long FLUSH_MILLIS = 500;
   private static final long IDLE_SECONDS = 2;
 
-  /** An empty entry wakes the writer; real lines are never empty. */
+  /**
+   * An empty queue entry that wakes up the writer thread. Real lines are never empty.
+   */
   private static final String NUDGE = "";
 
-  /** Opens the channel that is written to. */
+  /**
+   * Opens the output channel.
+   */
   private interface Outlet {
     FileChannel open() throws IOException;
 
@@ -77,7 +79,8 @@ public final class LineSink implements AutoCloseable {
 
   private @Nullable Thread writer;
 
-  // Used by the writer only. When a new writer follows, the lock passes these fields on.
+  // Only the writer thread uses these fields. The lock makes them visible to the next writer
+  // thread.
   private @Nullable FileChannel channel;
   private boolean broken;
   private boolean torn;
@@ -91,21 +94,22 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * Writes to a standard stream and never closes it.
+   * Returns a sink that writes to a standard stream and never closes it.
    *
-   * @param notices receives a message when lines are lost and when writing works again
+   * @param notices receives a message when writing fails and when it works again
    */
   public static LineSink to(String name, FileDescriptor stream, Consumer<String> notices) {
-    // Made once, because a descriptor keeps every stream that was ever made of it.
+    // Create the stream only once, because a FileDescriptor keeps a reference to every stream that
+    // is created from it.
     FileChannel channel = new FileOutputStream(stream).getChannel();
     return new LineSink(name, () -> channel, false, notices);
   }
 
   /**
-   * Writes to the end of a file; the file is created if it is missing.
+   * Returns a sink that appends to a file. Creates the file if it does not exist.
    *
-   * @param notices receives a message when lines are lost and when writing works again
-   * @throws IOException if the file cannot be opened, with a message for the user
+   * @param notices receives a message when writing fails and when it works again
+   * @throws IOException if the file cannot be opened. The message is meant for the user.
    */
   public static LineSink append(String name, Path path, Consumer<String> notices)
       throws IOException {
@@ -121,11 +125,10 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * The same for a process that stays. If the file's directory does not exist, it may be on a
-   * volume that is mounted later: lines are lost and counted until it does.
+   * Returns a sink that appends to a file, for use in a long-running process. The file's directory may be missing, because it may be on a volume that is mounted later. Lines are dropped and counted until the directory exists.
    *
-   * @param notices receives a message when lines are lost and when writing works again
-   * @throws IOException if the file cannot be opened for another reason
+   * @param notices receives a message when writing fails and when it works again
+   * @throws IOException if the file cannot be opened for any other reason
    */
   public static LineSink appendLater(String name, Path path, Consumer<String> notices)
       throws IOException {
@@ -139,9 +142,9 @@ public final class LineSink implements AutoCloseable {
   }
 
   /**
-   * Checks whether {@link #append} could open a file, without creating it.
+   * Checks that {@link #append} could open the file, without creating it.
    *
-   * @throws IOException if it could not, with a message for the user
+   * @throws IOException if the file could not be opened. The message is meant for the user.
    */
   public static void check(Path path) throws IOException {
     Path folder = path.toAbsolutePath().getParent();
@@ -159,7 +162,9 @@ public final class LineSink implements AutoCloseable {
     }
   }
 
-  /** Writes nowhere. Lines are discarded without being counted as lost. */
+  /**
+   * Returns a sink that discards all lines without counting them as dropped.
+   */
   public static LineSink nowhere() {
     return new LineSink("nowhere", null, false, ignored -> {});
   }
@@ -189,7 +194,9 @@ public final class LineSink implements AutoCloseable {
         : reason;
   }
 
-  /** Queues a line without its line feed; drops the line if the queue is full. */
+  /**
+   * Queues a line, which must not include the trailing newline. Drops the line if the queue is full.
+   */
   public void offer(String line) {
     if (outlet == null) {
       return;
@@ -200,7 +207,9 @@ public final class LineSink implements AutoCloseable {
     ensureWriter();
   }
 
-  /** Starts a writer if there is something to write and no writer. */
+  /**
+   * Starts a writer thread if lines are queued and no writer is running.
+   */
   private synchronized @Nullable Thread ensureWriter() {
     if (writer == null && !queue.isEmpty()) {
       writer = Thread.ofPlatform().daemon().name(name).start(this::run);
@@ -208,7 +217,9 @@ public final class LineSink implements AutoCloseable {
     return writer;
   }
 
-  /** Whether the writer may end because there is nothing to write. */
+  /**
+   * Unregisters the writer thread if the queue is empty, and returns whether the thread should exit.
+   */
   private synchronized boolean ends() {
     if (!queue.isEmpty()) {
       return false;
@@ -217,12 +228,16 @@ public final class LineSink implements AutoCloseable {
     return true;
   }
 
-  /** How many lines were lost. */
+  /**
+   * Returns the number of lines that were dropped.
+   */
   public long dropped() {
     return dropped.get();
   }
 
-  /** Opens the file again, because it may have been moved away. */
+  /**
+   * Reopens the file, because it may have been rotated.
+   */
   public void reopen() {
     reopen = ours;
     queue.offer(NUDGE);
@@ -252,7 +267,7 @@ public final class LineSink implements AutoCloseable {
         }
       }
     } catch (InterruptedException ended) {
-      // Closed while the sink took nothing.
+      // The thread was interrupted while it was waiting for a line, so it exits.
     }
     shut();
   }
@@ -295,7 +310,8 @@ public final class LineSink implements AutoCloseable {
 
   private void failed(IOException refused) {
     shut();
-    // To look for a directory costs nothing, and the next line may be the one that matters.
+    // Retry immediately if the directory is missing, because that check is cheap and the next line
+    // may be important.
     retryAt = System.nanoTime() + (refused instanceof NoSuchFileException ? 0 : RETRY_NANOS);
     if (!broken) {
       broken = true;
@@ -310,12 +326,14 @@ public final class LineSink implements AutoCloseable {
       try {
         open.close();
       } catch (IOException ignored) {
-        // Every line was already written, or reported as lost.
+        // Every line has already been written or counted as dropped.
       }
     }
   }
 
-  /** Writes what is queued, for at most half a second. */
+  /**
+   * Closes the sink, waiting up to 500ms for queued lines to be written.
+   */
   @Override
   public void close() {
     if (outlet == null) {

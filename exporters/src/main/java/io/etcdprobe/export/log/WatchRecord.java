@@ -17,23 +17,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what a watch saw, for {@code etcd-probe explain}: a report when something changes, every
- * few seconds while something is wrong, and every few minutes while nothing is. The lines are those
- * of {@link DocumentType#WATCH}.
+ * Saves watch reports to a file for later use by {@code etcd-probe explain}. A report is saved when the cluster's state changes, every 10s while the status is not OK, and every 5 minutes otherwise. Each line is a {@link DocumentType#WATCH} document.
  *
- * <p>It is bounded twice. Each member may take {@link #DAILY_BYTES} a day on average. The file is
- * moved to {@code FILE.1} when it has {@link #FILE_BYTES}, and what was there is gone. It never
- * holds up the caller. Use from one thread.
+ * <p>Two limits restrict disk usage. The file grows by at most {@link #DAILY_BYTES} per member per day on average. When it reaches {@link #FILE_BYTES}, it is renamed to {@code FILE.1}, which replaces the previous file of that name.
+ *
+ * <p>Writing never blocks the caller. This class is not thread-safe.
  */
 public final class WatchRecord implements AutoCloseable {
 
-  /** What a member may take a day, on average over some days. */
+  /**
+   * The number of bytes that may be written per member per day, averaged over several days.
+   */
   public static final long DAILY_BYTES = 2_000_000;
 
-  /** The file's size when a new one is begun. */
+  /**
+   * The size at which the file is rotated.
+   */
   public static final long FILE_BYTES = 8_000_000;
 
-  /** Saved up for trouble: some 400 reports of three members. */
+  /**
+   * The maximum write budget that can accumulate for use during an incident. It covers about 400 reports of a three-member cluster.
+   */
   private static final double MOST_SAVED_BYTES = 1_000_000;
 
   private static final Duration QUIET = Duration.ofMinutes(5);
@@ -46,7 +50,9 @@ public final class WatchRecord implements AutoCloseable {
   private long fileBytes;
   private double savedBytes = MOST_SAVED_BYTES;
 
-  /** The length of the line that did not fit. No JSON is made until that much is saved up. */
+  /**
+   * The length of the last line that exceeded the write budget. No JSON is generated until the budget has grown to this size.
+   */
   private double neededBytes;
 
   private @Nullable Instant lookedAt;
@@ -61,28 +67,34 @@ public final class WatchRecord implements AutoCloseable {
   }
 
   /**
-   * Goes on with a file, or creates it.
+   * Opens a record file for appending, and creates it if it does not exist.
    *
-   * @param notices receives a message when something cannot be written, and when that is over
-   * @throws IOException if the file cannot be opened, with a message for the user
+   * @param notices receives a message when writing fails and when it works again
+   * @throws IOException if the file cannot be opened. The message is meant for the user.
    */
   public static WatchRecord append(Path file, Consumer<String> notices) throws IOException {
     LineSink sink = LineSink.append("record", file, notices);
     return new WatchRecord(file, Files.size(file), sink, notices);
   }
 
-  /** The same for a process that stays: {@link LineSink#appendLater}. */
+  /**
+   * Opens a record file for a long-running process. The file's directory may not exist yet, as described in {@link LineSink#appendLater}.
+   */
   public static WatchRecord appendLater(Path file, Consumer<String> notices) throws IOException {
     LineSink sink = LineSink.appendLater("record", file, notices);
     return new WatchRecord(file, Files.exists(file) ? Files.size(file) : 0, sink, notices);
   }
 
-  /** Keeps nothing. */
+  /**
+   * Returns an instance that discards all reports.
+   */
   public static WatchRecord nowhere() {
     return new WatchRecord(null, 0, LineSink.nowhere(), ignored -> {});
   }
 
-  /** Takes the latest report, and keeps it if it contains something new. */
+  /**
+   * Saves the report if the cluster's state has changed or a periodic report is due, provided that the write budget allows it.
+   */
   public void take(WatchReport report) {
     if (file == null) {
       return;
@@ -123,7 +135,9 @@ public final class WatchRecord implements AutoCloseable {
         || since.isNegative();
   }
 
-  /** What changes when something happens. */
+  /**
+   * Returns the parts of a report that are compared to detect a change in the cluster's state.
+   */
   private static List<Object> story(WatchReport report) {
     return List.of(
         report.cluster().leader(),

@@ -1,6 +1,5 @@
 /**
- * Lines to a stream or a file, written by a thread of their own. Lines that find no place are
- * dropped and counted here, and nowhere else.
+ * Writes lines to a stream or file on a dedicated thread. This package is the only place where lines are dropped, and it counts every dropped line.
  */
 @NullMarked
 package io.etcdprobe.export.log;

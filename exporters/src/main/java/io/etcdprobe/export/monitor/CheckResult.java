@@ -9,27 +9,33 @@ import io.etcdprobe.core.preflight.PreflightReport;
 import java.util.List;
 
 /**
- * A report in the form for a monitoring system.
+ * Holds a report in the form that a monitoring system needs.
  *
- * @param status its names are those of the Monitoring Plugins
- * @param brief what is wrong, the most important words first, as it may be cut off
- * @param text the same with the reasons and what to do
- * @param figures values to graph, in an order that does not change
+ * @param status the status, with the names that the Monitoring Plugins define
+ * @param brief a short description of the problem. The most important words come first because the text may be truncated.
+ * @param text the full description, including the reasons and the recommended action
+ * @param figures the performance data to graph, in a stable order
  */
 public record CheckResult(
     WatchStatus status, String brief, String text, List<PerformanceData> figures) {
 
-  /** Takes a copy of the list, without figures that are not known. */
+  /**
+   * Copies the performance data and omits entries with unknown values.
+   */
   public CheckResult {
     figures = figures.stream().filter(PerformanceData::known).toList();
   }
 
-  /** The result if there is no report. */
+  /**
+   * Returns an UNKNOWN result for use when no report is available.
+   */
   public static CheckResult unknown(String reason) {
     return new CheckResult(WatchStatus.UNKNOWN, reason, reason, List.of());
   }
 
-  /** Returns the result of {@code check}. */
+  /**
+   * Converts a report of the {@code check} command.
+   */
   public static CheckResult of(CheckReport report) {
     WatchReport watch = report.watch();
     return watch != null
@@ -41,22 +47,30 @@ public record CheckResult(
             List.of());
   }
 
-  /** The result of {@code disk}. */
+  /**
+   * Converts a report of the {@code disk} command.
+   */
   public static CheckResult of(DiskReport report) {
     return DiskCheck.of(report);
   }
 
-  /** The result of {@code watch}. */
+  /**
+   * Converts a report of the {@code watch} command.
+   */
   public static CheckResult of(WatchReport report) {
     return new WatchCheck(report).result();
   }
 
-  /** The result of {@code preflight run}. */
+  /**
+   * Converts a report of the {@code preflight run} command.
+   */
   public static CheckResult of(PreflightReport report) {
     return new PreflightCheck(report).result();
   }
 
-  /** The result of {@code explain}. */
+  /**
+   * Converts a result of the {@code explain} command.
+   */
   public static CheckResult of(Explanation explanation) {
     return ExplainCheck.of(explanation);
   }

@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A disk for monitoring systems: the verdict, and what it was judged by. */
+/**
+ * Converts a disk report into a monitoring check result, with the verdict and the metrics on which it is based.
+ */
 final class DiskCheck {
 
   private DiskCheck() {}
@@ -47,7 +49,7 @@ final class DiskCheck {
               ? Stream.of(
                   new PerformanceData("iops", Math.rint(measured), "", decision.limits(), true))
               : Stream.empty();
-      // Without a stall there is no sample, and the longest is 0.
+      // If no stall occurred, there are no samples, but the longest stall is still reported as 0.
       case STALL -> time(reason.status() != Status.UNKNOWN, "longest_stall", decision);
       case IO_ERROR, TARGET -> Stream.empty();
     };

@@ -7,7 +7,9 @@ import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import java.util.List;
 
-/** The past for monitoring systems: which member caused most of it, and how much there was. */
+/**
+ * Converts an explanation of past incidents into a monitoring check result. The result names the member that caused the most incidents, and counts the incidents and elections.
+ */
 final class ExplainCheck {
 
   private ExplainCheck() {}
@@ -30,7 +32,9 @@ final class ExplainCheck {
             PerformanceData.number("elections", elections(explanation))));
   }
 
-  /** How many there were; NaN if no source would show them. */
+  /**
+   * Returns the number of elections, or NaN if none of the sources would show elections.
+   */
   private static double elections(Explanation explanation) {
     return explanation.electionsKnown() && explanation.status() != Explanation.Status.UNKNOWN
         ? explanation.incidents().stream().mapToLong(Incident::elections).sum()

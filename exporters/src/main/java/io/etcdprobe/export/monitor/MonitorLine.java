@@ -4,12 +4,13 @@ import java.io.PrintStream;
 import java.util.stream.Collectors;
 
 /**
- * The lines themselves. They are ASCII, because a monitoring system runs its commands without a
- * language setting, and a name may hold anything.
+ * Prints check results as single lines for monitoring systems. The output is ASCII only, because monitoring systems run commands without a locale and names may contain any character.
  */
 public final class MonitorLine {
 
-  /** Node-problem-detector cuts a message after this many bytes (max_output_length). */
+  /**
+   * The number of bytes after which node-problem-detector truncates a message (max_output_length).
+   */
   static final int SHORT = 80;
 
   private static final String CUT = "...";
@@ -17,8 +18,7 @@ public final class MonitorLine {
   private MonitorLine() {}
 
   /**
-   * Prints a result for Nagios, Icinga and whoever else runs their plugins: {@code STATUS: text |
-   * figures}. The form is that of the Monitoring Plugins' guidelines.
+   * Prints a result as {@code STATUS: text | performance data} for Nagios, Icinga and compatible systems. The format follows the Monitoring Plugins guidelines.
    */
   public static void plugin(CheckResult result, PrintStream out) {
     String figures =
@@ -26,11 +26,13 @@ public final class MonitorLine {
     out.println(begin(result) + plain(result.text()) + (figures.isEmpty() ? "" : " | " + figures));
   }
 
-  /** Prints a result for node-problem-detector: at most {@value #SHORT} characters. */
+  /**
+   * Prints a result of at most {@value #SHORT} characters for node-problem-detector.
+   */
   public static void brief(CheckResult result, PrintStream out) {
     String line = begin(result) + plain(result.brief());
     if (line.length() > SHORT) {
-      // A word that is cut in two may read as another one, and a figure as another figure.
+      // Truncate at a space, because a partial word or number could be misread as a different one.
       int blank = line.lastIndexOf(' ', SHORT - CUT.length());
       line = line.substring(0, blank > SHORT / 2 ? blank : SHORT - CUT.length()) + CUT;
     }
@@ -41,7 +43,9 @@ public final class MonitorLine {
     return result.status() + ": ";
   }
 
-  /** One line without the bar, at which the figures would begin. */
+  /**
+   * Converts text to a single ASCII line. Replaces {@code |}, because that character starts the performance data.
+   */
   private static String plain(String text) {
     return text.replace('µ', 'u')
         .replace("±", "+-")

@@ -6,14 +6,13 @@ import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value to graph, in the notation of the Monitoring Plugins' guidelines: {@code
- * 'label'=value[UOM];warn;crit;min}.
+ * A value to graph, formatted as {@code 'label'=value[UOM];warn;crit;min} according to the Monitoring Plugins guidelines.
  *
- * @param label its name
- * @param value in the unit's base: seconds, percent or a number
- * @param unit {@code s}, {@code %} or empty for a number
- * @param limits soft and hard limit in the same unit, or null for none
- * @param lessIsWorse whether a value below a limit is beyond it
+ * @param label the name of the value
+ * @param value the value in seconds, in percent or as a plain number, depending on the unit
+ * @param unit {@code s}, {@code %}, or empty for a plain number
+ * @param limits the warning (soft) and critical (hard) limits in the same unit, or null if there are none
+ * @param lessIsWorse whether values below a limit violate it, instead of values above it
  */
 record PerformanceData(
     String label, double value, String unit, @Nullable Limits limits, boolean lessIsWorse) {
@@ -33,14 +32,18 @@ record PerformanceData(
   }
 
   /**
-   * @param limits in nanoseconds
+   * Returns a duration with warning and critical limits, converted to seconds.
+   *
+   * @param limits the limits in nanoseconds
    */
   static PerformanceData time(String label, double nanos, Limits limits) {
     Limits seconds = new Limits(limits.soft() / NANOS, limits.hard() / NANOS);
     return new PerformanceData(label, nanos / NANOS, "s", seconds, false);
   }
 
-  /** Whether there is a value. The guidelines have a sign for none, at which Icinga 2 complains. */
+  /**
+   * Returns whether the value is known. The guidelines define a symbol for unknown values, but Icinga 2 complains about it.
+   */
   boolean known() {
     return Double.isFinite(value);
   }
@@ -51,8 +54,7 @@ record PerformanceData(
   }
 
   /**
-   * The label with the characters that every graphing program takes. A quote or an equals sign
-   * would end it, Icinga 2 splits it at two colons, and Graphite makes folders of dots.
+   * Returns the label with only the characters that all graphing tools accept. A quote or an equals sign would end the label, Icinga 2 splits labels at a double colon, and Graphite treats dots as path separators.
    */
   private String name() {
     return label.replaceAll("[^A-Za-z0-9_-]", "_");
@@ -62,12 +64,14 @@ record PerformanceData(
     if (limits == null) {
       return ";";
     }
-    // "500:" means that what is below 500 is beyond the limit.
+    // The range "500:" means that values below 500 trigger an alert.
     String colon = lessIsWorse ? ":" : "";
     return plain(limits.soft()) + colon + ";" + plain(limits.hard()) + colon;
   }
 
-  /** Digits and a point, never an exponent. */
+  /**
+   * Formats a number in plain decimal notation, without an exponent.
+   */
   private static String plain(double number) {
     BigDecimal exact = new BigDecimal(number);
     BigDecimal shown =

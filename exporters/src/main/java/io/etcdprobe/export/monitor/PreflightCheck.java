@@ -8,7 +8,9 @@ import io.etcdprobe.export.text.preflight.PreflightSummary;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The paths between members for monitoring systems: the worst path, and the worst figures. */
+/**
+ * Converts a preflight report into a monitoring check result, with the worst network path and the worst measured values.
+ */
 final class PreflightCheck {
 
   private final PreflightReport report;
@@ -35,7 +37,9 @@ final class PreflightCheck {
             PerformanceData.time("outage", worst(DatagramResult::longestBurstNanos))));
   }
 
-  /** The largest value of the paths on which datagrams pass; NaN if they pass on none. */
+  /**
+   * Returns the maximum of a value across all paths that deliver UDP packets, or NaN if no path does.
+   */
   private double worst(ToDoubleFunction<DatagramResult> value) {
     return report.pairs().stream()
         .map(PathResult::udp)

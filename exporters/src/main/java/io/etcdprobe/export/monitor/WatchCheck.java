@@ -15,12 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cluster for monitoring systems: the worst finding with its advice, the names of the others, and
- * what a person would graph of the members.
+ * Converts a watch report into a monitoring check result. The result contains the worst finding with its advice, the titles of the other findings, and the member metrics to graph.
  */
 record WatchCheck(WatchReport report) {
 
-  /** What is graphed of a member, by its name in the report. */
+  /**
+   * The latencies that are graphed for each member, identified by their keys in the report.
+   */
   private static final List<String> LATENCIES = List.of("put", "linearizable-read", "fsync-p99");
 
   CheckResult result() {
@@ -40,7 +41,7 @@ record WatchCheck(WatchReport report) {
 
   private String healthy(Headline headline) {
     WatchReport.Cluster cluster = report.cluster();
-    // A report on the local member leaves the others out on purpose.
+    // A report that is limited to the local member omits the other members on purpose.
     String title =
         report.known() == 1 && report.answering() == 1
             ? report.members().getFirst().name() + " is healthy"
@@ -55,7 +56,9 @@ record WatchCheck(WatchReport report) {
             : "; " + Quantity.count(unseen, "disk is", "disks are") + " not visible");
   }
 
-  /** Returns why there is no verdict, with the first member's error if no member responds. */
+  /**
+   * Returns the reason why the status is unknown. If no member responds, the reason is the first member's error.
+   */
   private String unknown() {
     if (report.members().stream().anyMatch(member -> member.latency().containsKey("status"))) {
       return report.whyUnknown();

@@ -1,6 +1,5 @@
 /**
- * Results for monitoring systems that run a command and read one line: its status, a sentence, and
- * figures to graph. {@link io.etcdprobe.export.monitor.CheckResult} is what a line is made of.
+ * Formats results for monitoring systems that run a command and read one line of output. The line has a status, a message and performance data, all taken from a {@link io.etcdprobe.export.monitor.CheckResult}.
  */
 @NullMarked
 package io.etcdprobe.export.monitor;

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The state of many clusters as metrics of {@link MetricCatalog} with the label {@code cluster}. A
- * cluster of three members without findings has some 40 series. It never has more than 150: the
- * first nine members and the worst twenty findings have series.
+ * Exports the state of many clusters as {@link MetricCatalog} metrics with a {@code cluster} label. A three-member cluster without findings has about 40 series. No cluster has more than 150, because only the first nine members and the twenty worst findings are exported.
  */
 public final class FleetMetrics {
 
   private final CollectorRegistry registry = new CollectorRegistry();
 
   /**
-   * @param latest the latest report
-   * @param self etcd-probe's present resource usage
+   * Creates the metrics and registers them in a new registry.
+   *
+   * @param latest supplies the latest fleet report
+   * @param self supplies the current resource usage of etcd-probe
    */
   public FleetMetrics(
       Supplier<FleetReport> latest, Supplier<SelfReading> self, String version, String revision) {
@@ -43,12 +43,16 @@ public final class FleetMetrics {
         });
   }
 
-  /** The registry from which a server of metrics reads them. */
+  /**
+   * Returns the registry that the metrics endpoint serves.
+   */
   public CollectorRegistry registry() {
     return registry;
   }
 
-  /** The metrics of one cluster, without the label {@code cluster}. */
+  /**
+   * Returns a registry with the metrics of one cluster, without the {@code cluster} label.
+   */
   public static CollectorRegistry of(ClusterState cluster) {
     CollectorRegistry registry = new CollectorRegistry();
     registry.register(

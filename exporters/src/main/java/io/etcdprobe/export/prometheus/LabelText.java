@@ -1,9 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
 /**
- * An external name as the value of a label. Characters that Prometheus may reject or that are
- * unreadable are replaced, and the name is cut at 200 characters. Quotes, backslashes and line
- * feeds stay, because the format itself escapes them.
+ * Converts an external name into a safe Prometheus label value. Replaces characters that are unprintable or that Prometheus may reject, and truncates the name to 200 characters. Quotes, backslashes and newlines are kept because the exposition format escapes them.
  */
 final class LabelText {
 

@@ -9,14 +9,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts latencies by size. Any thread may record; recording allocates nothing and takes no lock.
+ * Counts latencies in histogram buckets. Recording is thread-safe, lock-free and allocates no memory.
  */
 final class LatencyHistogram {
 
   /**
-   * Upper bounds in nanoseconds, from the latency of a good NVMe drive to the worst that occurs. 10
-   * and 50 ms are the bounds of {@code etcd-probe disk} for the fdatasync, and 25 and 100 ms those
-   * for the commit. 16 ms is the edge of the bucket of etcd that the watch counts from.
+   * The fixed upper bounds of the buckets in nanoseconds, from the latency of a good NVMe drive to the worst latency seen in practice. The {@code etcd-probe disk} command uses 10ms and 50ms as its fdatasync limits, and 25ms and 100ms as its commit limits. 16ms is the bound of the etcd histogram bucket above which watch counts calls as slow.
    */
   private static final long[] FIXED = {
     50_000,
@@ -48,7 +46,9 @@ final class LatencyHistogram {
     this.counts = new AtomicLongArray(boundsNanos.length + 1);
   }
 
-  /** Rising upper bounds, nanoseconds: the fixed ones, and each limit of the timing exactly. */
+  /**
+   * Returns the upper bounds of the buckets in nanoseconds, in ascending order. They include the fixed bounds and the exact limits of the given election timing.
+   */
   static long[] bounds(ElectionTiming timing) {
     TreeSet<Long> bounds = new TreeSet<>();
     for (long bound : FIXED) {
@@ -64,8 +64,7 @@ final class LatencyHistogram {
   }
 
   /**
-   * Values of the label {@code le} in seconds, +Inf last: {@code 0.00005}, {@code 0.9}, {@code
-   * 1.0}.
+   * Returns the values of the {@code le} label in seconds, such as {@code 0.00005}, {@code 0.9} and {@code 1.0}. The last value is +Inf.
    */
   static List<String> labels(long[] boundsNanos) {
     List<String> labels = new ArrayList<>();
@@ -87,7 +86,9 @@ final class LatencyHistogram {
     sumNanos.addAndGet(counted);
   }
 
-  /** For each bound and for +Inf: how many latencies were not longer. */
+  /**
+   * Returns the cumulative count for each bucket, including +Inf. Each count is the number of latencies at or below the bucket's upper bound.
+   */
   long[] cumulative() {
     long[] cumulative = new long[counts.length()];
     long sum = 0;
@@ -98,7 +99,9 @@ final class LatencyHistogram {
     return cumulative;
   }
 
-  /** The sum of all latencies, nanoseconds. */
+  /**
+   * Returns the sum of all latencies in nanoseconds.
+   */
   long sumNanos() {
     return sumNanos.get();
   }

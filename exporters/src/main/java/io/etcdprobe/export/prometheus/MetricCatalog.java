@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Every metric that a sidecar exports, in the order of the page. Scrapes and the documentation have
- * no others. A series is absent, never 0, while its value is unknown.
+ * Lists every metric that a sidecar exports, in output order. Scrapes and the documentation contain no other metrics. While a value is unknown, its series is omitted instead of being reported as 0.
  */
 public enum MetricCatalog {
   DISK_FSYNC_DURATION(
@@ -336,7 +335,7 @@ public enum MetricCatalog {
   private final Collector.Type type;
   private final String help;
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
   private final List<String> labels;
 
   MetricCatalog(String metric, Collector.Type type, String help, String... labels) {
@@ -346,32 +345,44 @@ public enum MetricCatalog {
     this.labels = List.of(labels);
   }
 
-  /** The name, {@code _total} included. */
+  /**
+   * Returns the metric name, including any {@code _total} suffix.
+   */
   public String metric() {
     return metric;
   }
 
-  /** The kind of metric. */
+  /**
+   * Returns the metric type, such as counter or gauge.
+   */
   public Collector.Type type() {
     return type;
   }
 
-  /** The meaning of the metric, with its unit. */
+  /**
+   * Returns the help text, which describes the metric and its unit.
+   */
   public String help() {
     return help;
   }
 
-  /** Names of its labels, without the {@code le} of histograms. */
+  /**
+   * Returns the label names, excluding the {@code le} label of histograms.
+   */
   public List<String> labels() {
     return labels;
   }
 
-  /** The name without {@code _total}: the name of the family in OpenMetrics. */
+  /**
+   * Returns the OpenMetrics family name, which is the metric name without {@code _total}.
+   */
   String family() {
     return metric.endsWith(TOTAL) ? metric.substring(0, metric.length() - TOTAL.length()) : metric;
   }
 
-  /** OpenMetrics' unit: seconds, bytes, or empty. */
+  /**
+   * Returns the OpenMetrics unit, which is "seconds", "bytes" or an empty string.
+   */
   String unit() {
     for (String unit : List.of("seconds", "bytes")) {
       if (family().endsWith("_" + unit)) {
@@ -381,7 +392,9 @@ public enum MetricCatalog {
     return "";
   }
 
-  /** The names of the requested series: a histogram's name selects all of its series. */
+  /**
+   * Expands metric names to series names. The name of a histogram expands to its bucket, count and sum series.
+   */
   public static List<String> series(List<String> names) {
     return names.stream().flatMap(MetricCatalog::series).distinct().toList();
   }

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The series of one scrape, by metric. Unknown and non-finite values are left out. */
+/**
+ * Collects the series of one scrape, grouped by metric. Unknown and non-finite values are omitted.
+ */
 final class MetricFamilies {
 
   private static final List<String> LE = List.of("le");
@@ -17,10 +19,14 @@ final class MetricFamilies {
 
   private final Map<MetricCatalog, List<Sample>> samples = new EnumMap<>(MetricCatalog.class);
 
-  /** The name of the cluster that the next series are of; empty if there is only one. */
+  /**
+   * The value of the {@code cluster} label for the series that are added next. It is empty if no such label is needed.
+   */
   private String cluster = "";
 
-  /** The next series get this cluster as a label. */
+  /**
+   * Sets the {@code cluster} label for all series that are added after this call.
+   */
   void of(String name) {
     cluster = name;
   }
@@ -29,7 +35,9 @@ final class MetricFamilies {
     put(metric, value, List.of(labels));
   }
 
-  /** Puts a series unless its value is unknown. Labels at the end may be left out. */
+  /**
+   * Adds a series unless its value is unknown. Trailing labels may be omitted.
+   */
   void put(MetricCatalog metric, @Nullable Number value, List<String> labels) {
     if (value != null && Double.isFinite(value.doubleValue())) {
       add(
@@ -41,7 +49,9 @@ final class MetricFamilies {
     }
   }
 
-  /** Puts a 1 with labels of the user's. */
+  /**
+   * Adds a series with the value 1 that carries the user-defined labels.
+   */
   void putLabels(MetricCatalog metric, Map<String, String> labels) {
     Map<String, String> named = new TreeMap<>();
     labels.forEach((name, value) ->
@@ -86,7 +96,9 @@ final class MetricFamilies {
     return all;
   }
 
-  /** The families in the catalogue's order; metrics without a series are left out. */
+  /**
+   * Returns the metric families in catalog order. Metrics without any series are omitted.
+   */
   List<MetricFamilySamples> list() {
     List<MetricFamilySamples> families = new ArrayList<>(samples.size());
     samples.forEach((metric, series) -> families.add(family(metric, series)));

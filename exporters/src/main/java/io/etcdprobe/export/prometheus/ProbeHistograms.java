@@ -4,7 +4,9 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import java.util.List;
 
-/** The three histograms of the probe, in the buckets for one timing. */
+/**
+ * Holds the disk probe's fsync, write and response histograms, with buckets for a given election timing.
+ */
 final class ProbeHistograms {
 
   private final ElectionTiming timing;
@@ -32,7 +34,9 @@ final class ProbeHistograms {
     return timing;
   }
 
-  /** The values of the label {@code le}. */
+  /**
+   * Returns the values of the {@code le} label.
+   */
   List<String> labels() {
     return labels;
   }

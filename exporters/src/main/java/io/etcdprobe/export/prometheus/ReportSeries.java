@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a report into series. */
+/**
+ * Converts a sidecar report into Prometheus series.
+ */
 record ReportSeries(MetricFamilies families, SidecarReport report) {
 
   void put() {
@@ -74,7 +76,9 @@ record ReportSeries(MetricFamilies families, SidecarReport report) {
     families.putSeconds(MetricCatalog.HOST_STEAL, host.stealNanos());
   }
 
-  /** Puts a volume of the member unless it is the probe's, and adds its device to the map. */
+  /**
+   * Adds the series for one of the member's volumes and adds its device to the map. Skips the volume that the disk probe uses, because it is exported separately.
+   */
   private void storage(
       String name, MemberVolumes.Storage storage, Map<String, HostReading.Device> devices) {
     if (!storage.probed()) {

@@ -16,16 +16,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sidecar's results as metrics of {@link MetricCatalog}. Samples are counted at once;
- * everything else is from the latest report. Before the first report there are only the metrics of
- * the samples.
+ * Exports the sidecar's results as {@link MetricCatalog} metrics. Disk samples are counted immediately, and all other values come from the latest report. Before the first report, only the disk sample metrics are exported.
  *
- * <p>The limits of the member's timing are exact bounds of the histograms' buckets. When the timing
- * changes, the histograms restart at 0, which Prometheus handles like a restart. The counts of
- * stalls continue; each stall was counted by the timing of its time.
+ * <p>The limits of the member's election timing are exact bucket bounds of the histograms. When the timing changes, the histograms reset to 0, which Prometheus treats like a process restart. The stall counters do not reset, and each stall is counted against the timing that applied when it occurred.
  *
- * <p>A series costs memory only during a scrape, and a sample costs none. Every method may be
- * called from any thread.
+ * <p>Series use memory only during a scrape, and recording a sample allocates none. This class is thread-safe.
  */
 public final class SidecarMetrics {
 
@@ -37,7 +32,9 @@ public final class SidecarMetrics {
   private volatile @Nullable SidecarReport latest;
 
   /**
-   * @param timing used until a report contains the member's own
+   * Creates the metrics and registers them in a new registry.
+   *
+   * @param timing the election timing to use until a report provides the member's actual timing
    */
   public SidecarMetrics(ElectionTiming timing) {
     this(timing, System::nanoTime);
@@ -52,7 +49,9 @@ public final class SidecarMetrics {
     registry.register(new Page());
   }
 
-  /** Counts one sample of the probe. */
+  /**
+   * Records one sample of the disk probe.
+   */
   public void observe(DiskSample sample) {
     ProbeHistograms current = series;
     current.record(sample);
@@ -72,12 +71,16 @@ public final class SidecarMetrics {
     latest = report;
   }
 
-  /** The registry from which a server of metrics reads them. */
+  /**
+   * Returns the registry that the metrics endpoint serves.
+   */
   public CollectorRegistry registry() {
     return registry;
   }
 
-  /** Collects the families of one scrape. */
+  /**
+   * Collects the metric families for one scrape.
+   */
   private final class Page extends Collector implements Collector.Describable {
 
     @Override
@@ -99,7 +102,9 @@ public final class SidecarMetrics {
     }
   }
 
-  /** Adds nothing for a probe that is switched off, because it would look like a perfect disk. */
+  /**
+   * Adds the disk probe's metrics. Adds nothing if the probe is off, because zero values would look like a perfect disk.
+   */
   private void disk(MetricFamilies families, @Nullable SidecarReport report) {
     if (report != null && report.probe().state() == ProbeState.OFF) {
       return;

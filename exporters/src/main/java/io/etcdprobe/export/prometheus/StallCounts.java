@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts stalls by the limits that they exceed and by origin. Any thread may count. */
+/**
+ * Counts stalls by exceeded limit and by origin. This class is thread-safe.
+ */
 final class StallCounts {
 
   /** The limits that a stall can exceed. */

@@ -26,16 +26,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the report on a cluster and its members into series. */
+/**
+ * Converts a report on a cluster and its members into Prometheus series.
+ */
 final class WatchSeries {
 
-  /** Most members with series in one of many clusters: those with the worst findings. */
+  /**
+   * The maximum number of members that are exported per cluster in a fleet. Members with the worst findings come first.
+   */
   private static final int MEMBERS = 9;
 
-  /** Most findings with a series in one of many clusters: the worst. */
+  /**
+   * The maximum number of findings that are exported per cluster in a fleet. The worst findings come first.
+   */
   private static final int FINDINGS = 20;
 
-  /** The events about a move that took place. */
+  /**
+   * The event types that indicate a completed leadership transfer.
+   */
   private static final Set<ProtectionEvent.Kind> MOVES =
       Set.of(
           ProtectionEvent.Kind.MOVED,
@@ -45,7 +53,9 @@ final class WatchSeries {
   private final MetricFamilies families;
   private final WatchReport report;
 
-  /** Members by their names as labels. Of two members with the same label, the first one counts. */
+  /**
+   * The members, keyed by the label value of their name. If two members have the same label value, only the first is exported.
+   */
   private final Map<String, MemberReport> members = new LinkedHashMap<>();
 
   WatchSeries(MetricFamilies families, WatchReport report) {
@@ -69,7 +79,9 @@ final class WatchSeries {
     }
   }
 
-  /** The same for one of many clusters, with as few series as possible. */
+  /**
+   * Adds a minimal set of series, for a cluster that is part of a fleet.
+   */
   void putBriefly() {
     Map<List<String>, Integer> worst = new LinkedHashMap<>();
     report.findings().stream()
@@ -89,7 +101,9 @@ final class WatchSeries {
     canStop();
   }
 
-  /** Also writes a 0 for each kind of event, so that {@code increase} detects the first one. */
+  /**
+   * Adds the protection metrics. Event counters are exported even when they are 0, so that {@code increase} detects the first event.
+   */
   private void protection(Protection protection) {
     for (Protection.Mode mode : List.of(Protection.Mode.DRY_RUN, Protection.Mode.ON)) {
       families.putFlag(MetricCatalog.PROTECTION_MODE, mode == protection.mode(), mode.key());
@@ -119,7 +133,9 @@ final class WatchSeries {
         });
   }
 
-  /** Of two certificates with the same labels, the one that expires first counts. */
+  /**
+   * Adds the certificate metrics. If two certificates have the same labels, only the one that expires first is exported.
+   */
   private void certificates(int most) {
     Map<List<String>, CertificateExpiry> first = new LinkedHashMap<>();
     report.certificates().stream()
@@ -153,8 +169,7 @@ final class WatchSeries {
   }
 
   /**
-   * Also writes a 0 for each known member and cause, so that alert rules detect the start of a
-   * finding.
+   * Adds the severity of each finding. Also exports 0 for every other known member and cause, so that alert rules detect when a finding starts.
    */
   private void findings(Collection<Finding> findings) {
     Map<String, Map<Cause, Integer>> severities = new LinkedHashMap<>();
@@ -173,7 +188,9 @@ final class WatchSeries {
     });
   }
 
-  /** Two contributors with the same labels are one. */
+  /**
+   * Adds the resource usage of each process that contributes to a finding. Contributors with the same labels are summed into one series.
+   */
   private void contributors(Finding finding) {
     Map<List<String>, Double> shares = new LinkedHashMap<>();
     for (Contributor contributor : finding.contributors()) {
@@ -209,7 +226,9 @@ final class WatchSeries {
   }
 
   /**
-   * @param most largest number of series for members that are not watched
+   * Adds the cluster-level metrics.
+   *
+   * @param most the maximum number of series for members that are not monitored
    */
   private void cluster(int most) {
     Cluster cluster = report.cluster();
@@ -232,7 +251,8 @@ final class WatchSeries {
     families.putSeconds(MetricCatalog.CLUSTER_COMMIT_STALL, cluster.longestCommitStallNanos());
     String leader = LabelText.of(cluster.leader());
     if (!leader.isEmpty() && members.keySet().stream().limit(most).noneMatch(leader::equals)) {
-      // A cluster whose leader is not watched has a leader too.
+      // Export the leader even if it is not monitored, so that the cluster does not appear to have
+      // no leader.
       families.put(MetricCatalog.MEMBER_IS_LEADER, 1, leader);
     }
   }
@@ -250,8 +270,7 @@ final class WatchSeries {
   }
 
   /**
-   * 1 for a leader, else 0. If the report has a leader, only that member leads. Otherwise each
-   * member's own role counts; null if the role is unknown.
+   * Returns 1 if the member is the leader and 0 if it is not. If the report names no leader, uses the role that the member itself reports, and returns null if that role is unknown.
    */
   private @Nullable Integer leads(MemberReport member) {
     String leader = report.cluster().leader();

@@ -3,13 +3,13 @@ package io.etcdprobe.export.prometheus;
 import java.util.Arrays;
 
 /**
- * The largest value of a sliding window. The window moves in steps of a sixtieth of its length. 61
- * maxima are kept, so it looks back for the window and at most one step more. Any thread may use
- * it.
+ * Tracks the maximum value in a sliding time window. The window moves in steps of 1/60 of its length. The maxima of 61 steps are kept, so the result covers the window plus at most one step. This class is thread-safe.
  */
 final class WindowMaximum {
 
-  /** The result if nothing was recorded within the window. */
+  /**
+   * The value that is returned if nothing was recorded within the window.
+   */
   static final long NONE = -1;
 
   private static final int STEPS = 60;
@@ -25,7 +25,9 @@ final class WindowMaximum {
   }
 
   /**
-   * @param nowNanos time of a monotonic clock
+   * Records a value.
+   *
+   * @param nowNanos the current time on a monotonic clock, in nanoseconds
    */
   synchronized void record(long value, long nowNanos) {
     advance(nowNanos);
@@ -33,7 +35,9 @@ final class WindowMaximum {
     maxima[place] = Math.max(maxima[place], value);
   }
 
-  /** The largest value, or {@link #NONE}. */
+  /**
+   * Returns the largest value in the window, or {@link #NONE} if the window is empty.
+   */
   synchronized long largest(long nowNanos) {
     advance(nowNanos);
     long largest = NONE;
@@ -44,8 +48,7 @@ final class WindowMaximum {
   }
 
   /**
-   * Empties the steps that began since the last call; a time before the newest step changes
-   * nothing.
+   * Moves the window forward by clearing the slots of all steps that started since the last call. A time before the newest step has no effect.
    */
   private void advance(long nowNanos) {
     long step = Math.floorDiv(nowNanos, stepNanos);

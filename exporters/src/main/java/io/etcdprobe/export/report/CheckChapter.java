@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A result of {@code etcd-probe check}, or one report of {@code etcd-probe watch}. */
+/**
+ * The report chapter for a result of {@code etcd-probe check} or a single report of {@code etcd-probe watch}.
+ */
 public record CheckChapter(CheckReport result) implements Chapter {
 
   static Chapter read(ResultObject result) throws ResultException {
@@ -25,7 +27,7 @@ public record CheckChapter(CheckReport result) implements Chapter {
   }
 
   static Chapter readWatch(ResultObject result) throws ResultException {
-    // A watch report does not name the version that wrote it.
+    // A watch report does not record the etcd-probe version that wrote it.
     return new CheckChapter(
         new ClusterChecklist(DocumentType.WATCH.read(result)).report(Tool.version("watch"), ""));
   }
@@ -46,7 +48,9 @@ public record CheckChapter(CheckReport result) implements Chapter {
     return "report/check.jte";
   }
 
-  /** Returns the members, by name. Empty on a machine without etcd. */
+  /**
+   * Returns the members sorted by name, or an empty list if the machine does not run etcd.
+   */
   public List<MemberReport> members() {
     WatchReport watch = result.watch();
     return watch == null
@@ -54,7 +58,9 @@ public record CheckChapter(CheckReport result) implements Chapter {
         : watch.members().stream().sorted(Comparator.comparing(MemberReport::name)).toList();
   }
 
-  /** Returns the findings whose advice is not the result's next step. */
+  /**
+   * Returns the findings whose advice is not already shown as the result's next step.
+   */
   public List<Finding> otherFindings() {
     WatchReport watch = result.watch();
     return watch == null
@@ -62,7 +68,9 @@ public record CheckChapter(CheckReport result) implements Chapter {
         : watch.findings().stream().filter(found -> !found.advice().equals(result.next())).toList();
   }
 
-  /** Returns a finding's member and cause. */
+  /**
+   * Returns the title of a finding, which names its member and cause.
+   */
   public static String title(Finding finding) {
     return io.etcdprobe.core.finding.Headline.title(finding);
   }

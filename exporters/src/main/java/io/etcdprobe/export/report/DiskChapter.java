@@ -30,31 +30,37 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A result of {@code etcd-probe disk}. */
+/**
+ * The report chapter for a result of {@code etcd-probe disk}.
+ */
 public record DiskChapter(DiskReport report) implements Chapter {
 
   private static final int SHOWN_STALLS = 10;
 
-  /** Fewer samples do not support the 90th percentile, so their chart would be nearly empty. */
+  /**
+   * The minimum number of samples for a percentile chart. Fewer samples are not enough to estimate the 90th percentile, so the chart would be nearly empty.
+   */
   private static final int MIN_CHART_SAMPLES = 30;
 
   /**
-   * A reason for the verdict.
+   * A table row that shows one reason for the verdict.
    *
-   * @param chart the measured value against its limits, or null if nothing was measured
-   * @param chartNumber counts the charts up to and including this one
+   * @param chart a chart of the measured value against its limits, or null if nothing was measured
+   * @param chartNumber the number of charts up to and including this row
    */
   public record ReasonRow(Status status, String text, @Nullable Plot chart, int chartNumber) {}
 
   /**
-   * A chart of percentiles.
+   * A chart of latency percentiles.
    *
-   * @param id unique in the chapter
-   * @param name the operations, as a plural
+   * @param id an ID that is unique within the chapter
+   * @param name the plural name of the measured operation, such as "fsyncs"
    */
   public record Percentiles(String id, String name, LatencyProfile profile, Plot chart) {
 
-    /** Returns the highest percentile that the samples support, such as {@code 99.9%}. */
+    /**
+     * Returns the highest percentile that can be estimated from the samples, such as {@code 99.9%}.
+     */
     public String highest() {
       return PercentilePicture.percentile(PercentilePicture.nines(profile.count()));
     }
@@ -131,13 +137,17 @@ public record DiskChapter(DiskReport report) implements Chapter {
     return report.warnings().stream().filter(warning -> !warning.judged()).toList();
   }
 
-  /** The figures of a reason; null without any, or if they are zeros that stand for none. */
+  /**
+   * Returns the measured values behind a reason, or null if it has none or they are based on zero samples.
+   */
   private static Reason.@Nullable Decision measured(Reason reason) {
     Reason.Decision decision = reason.decision();
     return decision == null || decision.samples() == 0 ? null : decision;
   }
 
-  /** What a bound is about, in the words of the pictures. */
+  /**
+   * Returns the display name of a limit, as used in charts and tables.
+   */
   private static String name(Bound bound) {
     return switch (bound) {
       case WAL_FSYNC_P99 -> "fsync p99";
@@ -158,7 +168,9 @@ public record DiskChapter(DiskReport report) implements Chapter {
         .orElse(null);
   }
 
-  /** Returns the charts of fsyncs and commits that have enough samples, on a common scale. */
+  /**
+   * Returns the percentile charts for fsyncs and commits, on a common scale. Omits a chart that has too few samples.
+   */
   public List<Percentiles> percentiles() {
     LatencyProfile fsync = report.latency(Phase.WAL_FSYNC);
     LatencyProfile commit = report.latency(Phase.BACKEND_COMMIT);
@@ -170,7 +182,8 @@ public record DiskChapter(DiskReport report) implements Chapter {
             fsync.maxNanos(),
             commit.minNanos(),
             commit.maxNanos(),
-            // The label of the soft limit is below its line, and needs room above the axis.
+            // The label of the soft limit is drawn below its line, so it needs space above the
+            // axis.
             ofFsync == null ? 0 : ofFsync.limits().soft() / 2,
             ofFsync == null ? 0 : ofFsync.limits().hard(),
             ofCommit == null ? 0 : ofCommit.limits().hard());
@@ -199,7 +212,9 @@ public record DiskChapter(DiskReport report) implements Chapter {
         .toList();
   }
 
-  /** Draws the run over time. The result must have a timeline. */
+  /**
+   * Draws the timeline chart of the run. The result must have a timeline.
+   */
   public Plot timeline() {
     return TimePicture.plot(report);
   }

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A result of {@code etcd-probe explain}. */
+/**
+ * The report chapter for a result of {@code etcd-probe explain}.
+ */
 public record ExplainChapter(Explanation result) implements Chapter {
 
   private static final int SHOWN_INCIDENTS = 10;
@@ -67,7 +69,9 @@ public record ExplainChapter(Explanation result) implements Chapter {
     return "report/explain.jte";
   }
 
-  /** Returns the names of the useful sources, separated by commas. */
+  /**
+   * Returns the names of the sources that provided usable data, separated by commas.
+   */
   public String sources() {
     return result.sources().stream()
         .filter(SourceFacts::useful)

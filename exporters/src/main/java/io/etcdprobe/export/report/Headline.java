@@ -5,14 +5,14 @@ import io.etcdprobe.export.html.StatusStyle;
 import java.time.Instant;
 
 /**
- * What a reader must know of a result if he reads nothing else.
+ * The one-line summary of a result, with the most important facts for the reader.
  *
- * @param look how good it is
- * @param word the same as a word: {@code CRITICAL}
- * @param subject what was looked at: {@code Disk}
- * @param name which one, such as a directory; a text from elsewhere
- * @param sentence the verdict in the words of the result, without a full stop
- * @param start when the run, or the time that it covers, began
+ * @param look the style that shows the result's status
+ * @param word the status as a word, such as {@code CRITICAL}
+ * @param subject the kind of thing that was examined, such as {@code disk under}
+ * @param name the name of the examined thing, such as a directory. This text comes from an external source.
+ * @param sentence the result's verdict, without a final period
+ * @param start the start of the run, or of the period that the result covers
  */
 public record Headline(
     StatusStyle look, String word, String subject, String name, String sentence, Instant start) {

@@ -11,7 +11,9 @@ import io.etcdprobe.export.json.ResultObject;
 import java.util.Comparator;
 import java.util.List;
 
-/** The fdatasyncs of a day, from a sidecar's {@code /api/v1/heatmap}. */
+/**
+ * The report chapter for one day of fdatasync latencies, from a sidecar's {@code /api/v1/heatmap}.
+ */
 public record HeatmapChapter(Heatmap map) implements Chapter {
 
   private static final int SLOWEST = 5;

@@ -34,7 +34,9 @@ public record IncidentCard(Explanation result, Incident incident) {
             : IncidentSummary.effect(incident).map(effect -> ", " + effect).orElse(""));
   }
 
-  /** Returns what the incident did to the cluster and to its clients, in sentences. */
+  /**
+   * Describes the incident's impact on the cluster and its clients, in full sentences.
+   */
   public String impact() {
     return String.join(" ", new ImpactText(result, incident).sentences());
   }
@@ -44,13 +46,17 @@ public record IncidentCard(Explanation result, Incident incident) {
     return incident.culprit().orElse(null);
   }
 
-  /** Returns the first few events that point to the culprit. */
+  /**
+   * Returns the first few events that are evidence against the member that caused the incident.
+   */
   public List<Event> evidence() {
     Culprit culprit = culprit();
     return culprit == null ? List.of() : culprit.evidence().stream().limit(SHOWN_EVIDENCE).toList();
   }
 
-  /** Returns the suspects other than the culprit. */
+  /**
+   * Returns the possible causes other than the one that is blamed for the incident.
+   */
   public List<Suspect> otherSuspects() {
     Culprit culprit = culprit();
     return incident.suspects().stream()
@@ -58,7 +64,9 @@ public record IncidentCard(Explanation result, Incident incident) {
         .toList();
   }
 
-  /** Returns the label for one of the {@link #otherSuspects}. */
+  /**
+   * Returns a label that says how likely one of the {@link #otherSuspects} is, such as "Less likely".
+   */
   public String likelihood(Suspect suspect) {
     if (culprit() == null) {
       return "Possible";

@@ -7,15 +7,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A kind of result that a report can show.
+ * A type of result that a report can show.
  *
- * @param schema the format that a result names
- * @param command that writes it with {@code --output}; empty for a page of a sidecar
- * @param reader makes a chapter of it
+ * @param schema the format name that results of this type declare
+ * @param command the command that writes this type with {@code --output}, or empty if the result comes from a sidecar endpoint
+ * @param reader converts a result of this type into a chapter
  */
 record Kind(String schema, String command, Reader reader) {
 
-  /** All kinds. */
+  /**
+   * All supported result types.
+   */
   static final List<Kind> ALL =
       List.of(
           new Kind(DocumentType.CHECK.schema(), "check", CheckChapter::read),
@@ -25,15 +27,17 @@ record Kind(String schema, String command, Reader reader) {
           new Kind(DocumentType.EXPLAIN.schema(), "explain", ExplainChapter::read),
           new Kind(DocumentType.HEATMAP.schema(), "", HeatmapChapter::read));
 
-  /** Makes a chapter of a result. */
+  /**
+   * Converts a result into a report chapter.
+   */
   interface Reader {
     Chapter read(ResultObject result) throws ResultException;
   }
 
   /**
-   * Reads a result of any kind.
+   * Converts a result of any supported type into a chapter.
    *
-   * @throws ResultException if it is of none of them, or damaged
+   * @throws ResultException if the result's type is not supported or its content is invalid
    */
   static Chapter read(ResultObject result) throws ResultException {
     for (Kind kind : ALL) {

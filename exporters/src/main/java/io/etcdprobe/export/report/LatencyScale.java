@@ -4,20 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A logarithmic scale from the bottom of a picture to its top, so that a median and a stall a
- * thousand times as long are both seen.
+ * Maps latencies to vertical positions on a logarithmic scale, so that a chart can show both a median and a stall that is a thousand times longer.
  *
- * @param least latency at the bottom, nanoseconds
- * @param most latency at the top, nanoseconds
- * @param top pixels
- * @param bottom pixels
+ * @param least the latency at the bottom of the scale, in nanoseconds
+ * @param most the latency at the top of the scale, in nanoseconds
+ * @param top the y coordinate of the top, in pixels
+ * @param bottom the y coordinate of the bottom, in pixels
  */
 record LatencyScale(double least, double most, double top, double bottom) {
 
-  /** Room beyond the smallest and the largest value, as a factor. */
+  /**
+   * The factor by which the scale extends past the smallest and the largest value.
+   */
   private static final double ROOM = 1.5;
 
-  /** A scale that holds these latencies, 0 and less left out. */
+  /**
+   * Returns a scale that covers the given latencies. Values of 0 or less are ignored.
+   */
   static LatencyScale around(double top, double bottom, double... nanos) {
     double least = Double.POSITIVE_INFINITY;
     double most = 1;
@@ -30,18 +33,24 @@ record LatencyScale(double least, double most, double top, double bottom) {
     return new LatencyScale(Math.min(least, most) / ROOM, most * ROOM, top, bottom);
   }
 
-  /** The same scale in another place. */
+  /**
+   * Returns a scale with the same latency range at a different vertical position.
+   */
   LatencyScale at(double newTop, double newBottom) {
     return new LatencyScale(least, most, newTop, newBottom);
   }
 
-  /** Pixels from the top of the picture. What is beyond an end is drawn there. */
+  /**
+   * Returns the y coordinate of a latency, in pixels from the top of the chart. Values outside the scale are clamped to its ends.
+   */
   double y(double nanos) {
     double share = Math.log(Math.max(nanos, least) / least) / Math.log(most / least);
     return bottom - Math.min(share, 1) * (bottom - top);
   }
 
-  /** The powers of ten on the scale, nanoseconds. */
+  /**
+   * Returns the powers of ten that lie within the scale, in nanoseconds.
+   */
   List<Double> decades() {
     List<Double> decades = new ArrayList<>();
     for (double each = Math.pow(10, Math.ceil(Math.log10(least))); each <= most; each *= 10) {

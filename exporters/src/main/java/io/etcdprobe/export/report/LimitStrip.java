@@ -8,9 +8,7 @@ import io.etcdprobe.export.html.Plot.Spot;
 import java.util.Locale;
 
 /**
- * A measured value and its interval on a strip with three fields: OK, warning, critical. The fields
- * are at the same place for each bound, whatever its unit and whether more is better or worse. So
- * one look down the page shows where a disk stands.
+ * Draws a measured value and its confidence interval on a strip with three zones for OK, warning and critical. The zones have the same position for every limit, regardless of its unit and of whether higher is better or worse. This lets a reader assess a disk at a glance.
  */
 final class LimitStrip {
 
@@ -19,7 +17,9 @@ final class LimitStrip {
   private static final double SOFT_AT = 42;
   private static final double HARD_AT = 76;
 
-  /** How many times better than the soft limit the left end is, and worse than the hard one. */
+  /**
+   * The range of the strip, as a factor. The left end is this many times better than the soft limit, and the right end is this many times worse than the hard limit.
+   */
   private static final double REACH = 100;
 
   private LimitStrip() {}
@@ -27,7 +27,7 @@ final class LimitStrip {
   /**
    * Draws the strip.
    *
-   * @param unit {@code ns}, or anything else for a number of which more is better
+   * @param unit {@code ns} for a latency. Any other unit means that higher values are better.
    */
   static Plot plot(String title, Decision decision, String unit) {
     boolean moreIsWorse = unit.equals("ns");
@@ -71,7 +71,9 @@ final class LimitStrip {
         + of(hard(decision), unit);
   }
 
-  /** A value with its unit; {@code unknown} where the samples do not bound it. */
+  /**
+   * Formats a value with its unit. Returns {@code unknown} if the value is not finite, which happens when there are too few samples to estimate it.
+   */
   static String of(double value, String unit) {
     if (!Double.isFinite(value)) {
       return "unknown";
@@ -81,7 +83,9 @@ final class LimitStrip {
         : String.format(Locale.ROOT, "%,.0f", value) + (unit.equals("1/s") ? "/s" : "");
   }
 
-  /** Percent from the left: logarithmic within each field. */
+  /**
+   * Returns the position of a value in percent from the left edge. The scale is logarithmic within each zone.
+   */
   private static double place(double value, Decision decision, boolean moreIsWorse) {
     double soft = soft(decision);
     double hard = hard(decision);

@@ -7,20 +7,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes Markdown as GitHub renders it. The methods that write take text that is Markdown already;
- * {@link #text} and {@link #code} make it of anything else.
+ * Writes GitHub-flavored Markdown. The writing methods expect text that is already Markdown. Use {@link #text} and {@link #code} to escape any other text.
  */
 public final class Markdown {
 
-  /** Control characters old and new, changes of direction, halves of pairs, line ends. */
+  /**
+   * Matches control characters, bidirectional formatting characters, unpaired surrogates and line separators.
+   */
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-  /** What can begin markup, an entity or a formula within a line. */
+  /**
+   * Matches the characters that can start inline markup, an HTML entity or a math formula.
+   */
   private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_\\[\\]<>|~&$]");
 
   /**
-   * What GitHub makes a link of or notifies somebody about: an address, a name after an at sign,
-   * the number of an issue. A space without width keeps it from that.
+   * Matches text that GitHub turns into a link or a notification, such as a URL, a mention or an issue number. Inserting a zero-width space prevents that.
    */
   private static final Pattern CALLING = Pattern.compile("(?i)(@|#(?=\\d)|:(?=//)|www(?=\\.))");
 
@@ -30,13 +32,17 @@ public final class Markdown {
   private final StringBuilder out = new StringBuilder();
   private boolean listing;
 
-  /** Any text, so that a reader sees it as it is. */
+  /**
+   * Escapes text so that it is displayed literally.
+   */
   static String text(String text) {
     String special = SPECIAL.matcher(printable(text)).replaceAll("\\\\$0");
     return CALLING.matcher(special).replaceAll("$1\u200b");
   }
 
-  /** A name, a path or a command, in the letters of code. Nothing in it means anything. */
+  /**
+   * Formats a name, path or command as inline code, in which no character has a special meaning.
+   */
   static String code(String text) {
     String content = printable(text);
     if (content.isBlank()) {
@@ -47,7 +53,9 @@ public final class Markdown {
     return fence + gap + content + gap + fence;
   }
 
-  /** Backticks that end nothing within the text. */
+  /**
+   * Returns a sequence of at least {@code least} backticks that is longer than any such sequence in the content.
+   */
   private static String fence(String content, int least) {
     int longest = least - 1;
     for (Matcher run = BACKTICKS.matcher(content); run.find(); ) {
@@ -71,7 +79,7 @@ public final class Markdown {
   }
 
   /**
-   * Writes labeled advice, with its commands in backticks as code. Writes nothing if it is empty.
+   * Writes a paragraph of advice with a bold label, and formats commands in backticks as code. Writes nothing if the advice is empty.
    */
   Markdown advice(String label, String advice) {
     if (advice.isEmpty()) {
@@ -89,7 +97,9 @@ public final class Markdown {
         .collect(Collectors.joining(" "));
   }
 
-  /** An item of a list. Items that follow each other are one list. */
+  /**
+   * Writes a list item. Consecutive items form one list.
+   */
   Markdown item(String markdown) {
     if (!listing) {
       apart();
@@ -99,14 +109,18 @@ public final class Markdown {
     return this;
   }
 
-  /** Lines that can be copied. */
+  /**
+   * Writes a command as a fenced code block, so that it can be copied.
+   */
   Markdown block(String text) {
     String content = printable(text);
     String fence = fence(content, 3);
     return paragraph(fence + "sh\n" + content + "\n" + fence);
   }
 
-  /** Begins a table. */
+  /**
+   * Starts a table with the given column titles.
+   */
   Markdown table(String... titles) {
     apart();
     String[] rule = titles.clone();

@@ -12,9 +12,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How slow the slowest of a hundred, a thousand, ten thousand operations are: HdrHistogram's
- * picture with a logarithmic scale of latencies. The limits apply to the 99th percentile and cross
- * the curve there. The curve ends where the samples do.
+ * Draws an HdrHistogram-style percentile chart with a logarithmic latency scale. It shows the latency at the 99th, 99.9th and 99.99th percentiles and so on. The limit lines apply to the 99th percentile. The curve ends at the highest percentile that can be estimated from the samples.
  */
 final class PercentilePicture {
 
@@ -25,36 +23,47 @@ final class PercentilePicture {
   private static final double STEPS_PER_NINE = 40;
   private static final double LEAST_NINES = 2.4;
 
-  /** With more nines, a telephone has room for the name of each second one only. */
+  /**
+   * If the axis spans more nines than this, only every second percentile is labeled, so that the labels fit on a phone screen.
+   */
   private static final double MOST_NAMED = 4.4;
 
-  /** Pixels that two texts above each other need. */
+  /**
+   * The vertical space that one line of label text needs, in pixels.
+   */
   private static final int LINE = 15;
 
-  /** Where the labels of the limits begin, in percent: between the axis labels and the p99. */
+  /**
+   * The x position of the limit labels, in percent. It lies between the axis labels and the p99 marker.
+   */
   private static final double LABEL_AT = 18;
 
   private PercentilePicture() {}
 
-  /** A scale for several pictures that are compared. */
+  /**
+   * Returns a common latency scale, so that several charts can be compared.
+   */
   static LatencyScale scale(double... nanos) {
     return LatencyScale.around(TOP, BOTTOM, nanos);
   }
 
   /**
-   * The last percentile that samples carry: so few exceed it that with 95 % one of them was seen
-   * (the rule of three). As a number of nines: 2 is 99 %.
+   * Returns the highest percentile that can be estimated from the given number of samples, as a number of nines (2 means 99%). By the rule of three, at least one sample exceeds this percentile with 95% probability.
    */
   static double nines(long samples) {
     return samples <= 3 ? 0 : Math.log10(samples / 3.0);
   }
 
-  /** Whether samples carry a percentile. */
+  /**
+   * Returns whether there are enough samples to estimate the given quantile.
+   */
   static boolean carry(long samples, double quantile) {
     return samples * (1 - quantile) >= 3 - 1e-6;
   }
 
-  /** {@code 99.9 %}, {@code 99.97 %}: rounded down, as the samples do not carry more. */
+  /**
+   * Formats a number of nines as a percentile, such as {@code 99.9%} or {@code 99.97%}. Rounds down, because the samples do not support a higher percentile.
+   */
   static String percentile(double nines) {
     int digits = Math.max(0, (int) Math.ceil(nines - 1e-9) - 2);
     double unit = Math.pow(10, digits);
@@ -63,10 +72,10 @@ final class PercentilePicture {
   }
 
   /**
-   * Draws the picture.
+   * Draws the percentile chart.
    *
-   * @param name of the operations, as a plural
-   * @param decision the judgement of the 99th percentile; null without one
+   * @param name the plural name of the measured operation, such as "fsyncs"
+   * @param decision the result of checking the 99th percentile against its limits, or null if it was not checked
    */
   static Plot plot(
       String name, LatencyProfile profile, @Nullable Decision decision, LatencyScale scale) {
@@ -117,7 +126,7 @@ final class PercentilePicture {
     double hard = scale.y(decision.limits().hard());
     plot.across("limit warning", soft);
     plot.across("limit critical", hard);
-    // The soft limit's text stands below its line, so that it never meets the other one.
+    // The soft limit's label goes below its line, so that it never overlaps the hard limit's label.
     plot.text(
         "name warning",
         new Spot(LABEL_AT, soft + LINE - 3),
@@ -145,14 +154,18 @@ final class PercentilePicture {
         new Spot(x(Math.log10(Math.max(1, profile.count())), last), scale.y(profile.maxNanos())));
   }
 
-  /** The judged percentile: an upright line over its interval, open where it has no end. */
+  /**
+   * Draws the measured p99 with a vertical line for its confidence interval. If the interval has no upper bound, the line extends to the top.
+   */
   private static void interval(Plot plot, Decision decision, LatencyScale scale, double x) {
     double high = Double.isFinite(decision.high()) ? scale.y(decision.high()) : TOP;
     plot.line("interval", new Spot(x, scale.y(decision.low())), new Spot(x, high));
     plot.dot("value", new Spot(x, scale.y(decision.measured())));
   }
 
-  /** The figures of the picture as a sentence without a full stop. */
+  /**
+   * Describes the chart's key values in one sentence, without a final period.
+   */
   private static String described(LatencyProfile profile, @Nullable Decision decision) {
     return "Half took at most "
         + LatencyText.of(profile.quantileNanos(0.5))

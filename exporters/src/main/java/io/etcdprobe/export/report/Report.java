@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Results that are handed on to somebody who was not there: verdicts first, then what they rest on.
+ * Combines results into a report for readers who did not see the runs. The verdicts come first, followed by the supporting data.
  *
- * <p>The HTML is one file. It loads nothing, needs no script, and its own policy forbids both.
- * Everything in it that is not ours is escaped.
+ * <p>The HTML report is a single file. It loads no resources and runs no scripts, and its Content-Security-Policy forbids both. All external text is escaped.
  */
 public final class Report {
 
@@ -25,10 +24,10 @@ public final class Report {
   public static final StyleSheet STYLE = StyleSheet.of(Report.class, "report.css");
 
   /**
-   * A result in the report.
+   * One result in the report.
    *
-   * @param id its id in the page
-   * @param source the name of its file
+   * @param id the result's element ID in the page
+   * @param source the name of the file from which the result was read
    */
   public record Part(String id, String source, Chapter chapter) {
 
@@ -37,7 +36,9 @@ public final class Report {
       return chapter.headline();
     }
 
-    /** Returns the HTML after the headline. */
+    /**
+     * Returns the HTML content that follows the headline.
+     */
     public Content body() {
       return Templates.include(chapter.template(), Map.of("chapter", chapter, "id", id));
     }
@@ -46,10 +47,10 @@ public final class Report {
   private final List<Part> parts = new ArrayList<>();
 
   /**
-   * Adds a result.
+   * Adds a result to the report.
    *
-   * @param source the name of its file, which often shows which machine it is about
-   * @throws ResultException if a report cannot show it
+   * @param source the name of the result's file, which often identifies the machine
+   * @throws ResultException if the result is invalid or of an unsupported type
    */
   public Report add(String source, ResultObject result) throws ResultException {
     parts.add(new Part("r" + (parts.size() + 1), source, Kind.read(result)));
@@ -62,7 +63,9 @@ public final class Report {
     return this;
   }
 
-  /** When the latest of the results began. */
+  /**
+   * Returns the start time of the most recent result.
+   */
   public Instant latest() {
     return parts.stream()
         .map(part -> part.headline().start())
@@ -70,7 +73,9 @@ public final class Report {
         .orElse(Instant.EPOCH);
   }
 
-  /** Returns the report as a page. */
+  /**
+   * Renders the report as an HTML page.
+   */
   public String html() {
     return Templates.render("report/report.jte", this);
   }
@@ -93,7 +98,9 @@ public final class Report {
     return parts.size() > 1 ? StatusStyle.INFO : parts.getFirst().headline().look();
   }
 
-  /** Returns the report as Markdown, as GitHub renders it. */
+  /**
+   * Renders the report as GitHub-flavored Markdown.
+   */
   public String markdown() {
     Markdown text = new Markdown();
     for (Part part : parts) {

@@ -2,7 +2,9 @@ package io.etcdprobe.export.report;
 
 import java.util.Locale;
 
-/** Makes a sentence of a text that a result holds as a part of one. */
+/**
+ * Turns text fragments from a result into sentences.
+ */
 public final class Sentence {
 
   private Sentence() {}

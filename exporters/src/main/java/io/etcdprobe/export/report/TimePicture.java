@@ -23,8 +23,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How the measured time went: latencies, segment cuts, stalls, and what the machine did, one below
- * the other on one time axis. What happened at the same time stands on one upright line.
+ * Draws the timeline of a disk run. Latencies, segment cuts, stalls and host activity appear in stacked lanes that share one time axis, so simultaneous events line up vertically.
  */
 final class TimePicture {
 
@@ -35,10 +34,14 @@ final class TimePicture {
   private static final int GAP = 14;
   private static final int AXIS = 20;
 
-  /** A mark is at least so wide, in percent, so that it is seen in a run of hours. */
+  /**
+   * The minimum width of a mark in percent, so that it is visible even in a run that lasts hours.
+   */
   private static final double HAIR = 0.5;
 
-  /** Steps of the time axis, seconds. */
+  /**
+   * The possible tick intervals of the time axis, in seconds.
+   */
   private static final long[] STEPS = {
     1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 14_400, 21_600, 43_200, 86_400
   };
@@ -51,10 +54,14 @@ final class TimePicture {
   private final LatencyScale scale;
   private final List<Lane> lanes = new ArrayList<>();
 
-  /** A part of the picture with a title of its own. */
+  /**
+   * A horizontal section of the chart with its own title.
+   */
   private record Lane(String title, int height, Drawing drawing) {}
 
-  /** Draws a lane between two heights. */
+  /**
+   * Draws the content of a lane between a top and a bottom y coordinate.
+   */
   private interface Drawing {
     void draw(Plot plot, int top, int bottom);
   }
@@ -65,7 +72,8 @@ final class TimePicture {
     span = timeline.points().getLast().endNanos();
     ElectionTiming timing = report.workload().timing();
     double slowest = timing.heartbeatNanos();
-    // The label of the heartbeat interval is below its line, and needs room above the axis.
+    // The label of the heartbeat interval is drawn below its line, so it needs space above the
+    // axis.
     double quickest = slowest / 3;
     for (Point point : timeline.points()) {
       for (Latencies each : List.of(point.walFsync(), point.backendCommit())) {
@@ -82,9 +90,9 @@ final class TimePicture {
   }
 
   /**
-   * Draws the picture.
+   * Draws the timeline chart.
    *
-   * @param report one with a time line
+   * @param report a disk report that has a timeline
    */
   static Plot plot(DiskReport report) {
     return new TimePicture(report).plot();
@@ -93,7 +101,7 @@ final class TimePicture {
   private Plot plot() {
     latencies("fsync", Point::walFsync, this::limits);
     if (report.latency(Phase.BACKEND_COMMIT).count() > 0) {
-      // No limits here: a slow commit holds up no heartbeat.
+      // This lane has no limit lines, because a slow commit does not delay heartbeats.
       latencies("Database commit", Point::backendCommit, (plot, here) -> {});
     }
     if (report.latency(Phase.SEGMENT_CUT).count() > 0) {
@@ -216,7 +224,9 @@ final class TimePicture {
     }
   }
 
-  /** Runs of points in which something ended: where a disk stands still there is a gap. */
+  /**
+   * Groups consecutive points in which at least one operation completed. The gaps between the groups are times when the disk was blocked.
+   */
   private List<List<Point>> unbroken(Function<Point, Latencies> phase) {
     List<List<Point>> runs = new ArrayList<>();
     boolean within = false;
@@ -255,7 +265,8 @@ final class TimePicture {
   private void stalls(Plot plot, int top, StallOrigin origin, List<Stall> stalls) {
     plot.across("base", top + ROW);
     for (Stall stall : stalls) {
-      // A damaged file may hold a time in another age, which is no long in nanoseconds.
+      // A corrupt file may contain a time that is centuries away, which would overflow a long in
+      // nanoseconds.
       Duration since = Duration.between(report.start(), stall.at());
       double began = since.getSeconds() * 1e9 + since.getNano();
       plot.box(
@@ -274,7 +285,9 @@ final class TimePicture {
     plot.across("base", bottom);
   }
 
-  /** A bar for each point, as high as its share of the lane. */
+  /**
+   * Draws a bar for each point, with a height that is the given fraction of the lane's height.
+   */
   private void bars(Plot plot, int top, int bottom, ToDoubleFunction<Point> share) {
     List<Spot> around = new ArrayList<>();
     around.add(new Spot(0, bottom));

@@ -1,7 +1,5 @@
 /**
- * The report that is handed on: results that were written as JSON, as one HTML page or as Markdown
- * for a ticket. A kind of result is a {@link io.etcdprobe.export.report.Chapter} and a line in
- * {@link io.etcdprobe.export.report.Kind}.
+ * Renders saved JSON results as a shareable report, either as one HTML page or as Markdown for a ticket. Each result type has a {@link io.etcdprobe.export.report.Chapter} implementation and an entry in {@link io.etcdprobe.export.report.Kind}.
  */
 @NullMarked
 package io.etcdprobe.export.report;

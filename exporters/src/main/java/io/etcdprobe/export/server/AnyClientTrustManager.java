@@ -8,8 +8,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts any client certificate, for RequestClientCert and RequireAnyClientCert. It accepts no
- * server certificate.
+ * Accepts any client certificate, as needed for the RequestClientCert and RequireAnyClientCert modes. Rejects all server certificates.
  */
 final class AnyClientTrustManager extends X509ExtendedTrustManager {
 

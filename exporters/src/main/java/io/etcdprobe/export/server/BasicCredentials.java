@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** A client's user name and password. */
+/**
+ * Holds the user name and password that a client sent with HTTP Basic authentication.
+ */
 final class BasicCredentials {
 
   private static final String SCHEME = "basic ";
@@ -18,7 +20,9 @@ final class BasicCredentials {
     this.password = password;
   }
 
-  /** Reads a header {@code Authorization}; null if it is missing, not Basic, or damaged. */
+  /**
+   * Parses an {@code Authorization} header. Returns null if the header is missing, malformed, or does not use the Basic scheme.
+   */
   static @Nullable BasicCredentials of(@Nullable String header) {
     if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
       return null;
@@ -45,7 +49,9 @@ final class BasicCredentials {
     return name;
   }
 
-  /** The array itself, not a copy. */
+  /**
+   * Returns the password bytes without copying the array.
+   */
   byte[] password() {
     return password;
   }

@@ -8,16 +8,11 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs the exchanges of the JDK's HTTP server, each on a virtual thread, up to a limit that
- * protects the heap. An exchange begins with the first byte of a connection or of its next request.
+ * Runs each exchange of the JDK's HTTP server on a virtual thread, and limits the number of concurrent exchanges to protect the heap. An exchange starts with the first byte of a connection, or of the next request on that connection.
  *
- * <p>If there are too many, one that waits for its client is cancelled. Some wait for a handshake
- * or headers, others until the client reads the answer. The one that has waited longest in the
- * larger group is cancelled, so unfinished requests do not block others. If none waits for its
- * client, the new one is refused.
+ * <p>When the limit is reached, an exchange that is waiting for its client is canceled, so that unfinished requests cannot block other clients. Such exchanges wait either for a handshake or headers, or for the client to read the response. The executor cancels the oldest exchange in the larger of these two groups. If no exchange is waiting for its client, the new exchange is rejected.
  *
- * <p>The JDK gives no access to a connection before its request is complete. Interrupting its
- * thread closes it.
+ * <p>The JDK gives no access to a connection until its request is complete, so the executor closes a connection by interrupting its thread.
  */
 final class ExchangeExecutor implements Executor, AutoCloseable {
 
@@ -25,19 +20,27 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   private final int most;
   private final Semaphore places;
 
-  /** Threads of all exchanges that have not ended and are not cancelled. Guarded by this. */
+  /**
+   * The threads of all exchanges that have neither finished nor been canceled. Guarded by {@code this}.
+   */
   private final SequencedSet<Thread> running = new LinkedHashSet<>();
 
-  /** Those whose request is not complete, the longest wait first. Guarded by this. */
+  /**
+   * The threads that are waiting for the client to finish its request, oldest first. Guarded by {@code this}.
+   */
   private final SequencedSet<Thread> incomplete = new LinkedHashSet<>();
 
-  /** Those whose answer is being sent, the longest wait first. Guarded by this. */
+  /**
+   * The threads that are waiting for the client to read the response, oldest first. Guarded by {@code this}.
+   */
   private final SequencedSet<Thread> unread = new LinkedHashSet<>();
 
   private boolean closed;
 
   /**
-   * @param most exchanges at a time
+   * Creates an executor.
+   *
+   * @param most the maximum number of concurrent exchanges
    */
   ExchangeExecutor(int most) {
     this.most = most;
@@ -45,10 +48,9 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   }
 
   /**
-   * Begins an exchange.
+   * Starts an exchange on a new virtual thread.
    *
-   * @throws RejectedExecutionException if the limit is reached; the server then closes the
-   *     connection
+   * @throws RejectedExecutionException if the limit is reached and no exchange can be canceled. The server then closes the connection.
    */
   @Override
   public synchronized void execute(Runnable exchange) {
@@ -70,11 +72,12 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
   private void run(Runnable exchange) {
     boolean placed = false;
     try {
-      // A cancelled exchange keeps its buffers until its thread ends.
+      // Wait for a permit, because a canceled exchange keeps its buffers until its thread exits.
       places.acquire();
       placed = true;
     } catch (InterruptedException brokenOff) {
-      // Only the exchange itself can close its connection. It does so when it begins to read.
+      // Only the exchange itself can close its connection. With the interrupt flag set, it does so
+      // on its first read.
       Thread.currentThread().interrupt();
     }
     try {
@@ -93,12 +96,16 @@ final class ExchangeExecutor implements Executor, AutoCloseable {
     unread.remove(Thread.currentThread());
   }
 
-  /** The request of this thread's exchange is complete; the client waits for the answer. */
+  /**
+   * Records that the current thread's exchange has received the complete request, so the client is now waiting for the response.
+   */
   synchronized void answering() {
     incomplete.remove(Thread.currentThread());
   }
 
-  /** This thread's exchange waits for its client to read the answer. */
+  /**
+   * Records that the current thread's exchange is waiting for the client to read the response.
+   */
   synchronized void sending() {
     incomplete.remove(Thread.currentThread());
     if (running.contains(Thread.currentThread())) {

@@ -19,7 +19,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of many clusters; see {@code docs/reference/fleet.md}. */
+/**
+ * Serves the HTTP endpoints for a fleet of clusters. See {@code docs/reference/fleet.md}.
+ */
 final class FleetPages implements RequestHandler.Site {
 
   private static final int BAD_REQUEST = 400;
@@ -27,12 +29,16 @@ final class FleetPages implements RequestHandler.Site {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int UNAVAILABLE = 503;
 
-  /** Prometheus's scrape timeout. */
+  /**
+   * The request header in which Prometheus sends its scrape timeout.
+   */
   private static final String TIMEOUT_HEADER = "X-Prometheus-Scrape-Timeout-Seconds";
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-  /** Time for the answer's way to the scraper. */
+  /**
+   * The time that is subtracted from the scrape timeout so that the response can reach the scraper.
+   */
   private static final Duration MARGIN = Duration.ofMillis(500);
 
   private final MetricsAnswer metrics;
@@ -107,7 +113,9 @@ final class FleetPages implements RequestHandler.Site {
         : WebResponse.json(DocumentType.HEATMAP.line(found));
   }
 
-  /** Waits for the report here, where only this client is blocked. */
+  /**
+   * Handles {@code /probe}. Waits for the target's report on the client's own thread, so that no other client is blocked.
+   */
   private Callable<WebResponse> probe(HttpExchange exchange, Query query)
       throws InterruptedException {
     String target = query.first("target");

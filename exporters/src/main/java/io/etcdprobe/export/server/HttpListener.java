@@ -25,25 +25,26 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the pages at {@link #paths} over HTTP; see {@code docs/reference/listener.md}.
+ * Serves the endpoints listed in {@link #paths} over HTTP. See {@code docs/reference/listener.md}.
  *
- * <p>A client occupies a virtual thread and a connection, for at most five seconds while it sends
- * its request and thirty seconds for the answer. It never occupies the thread that makes the
- * answers. {@link ServerLimits} has their largest number. There are three platform threads, all
- * daemons: the JDK's dispatcher, one that makes answers and one that checks passwords. The last two
- * exist only while there is work. The JDK adds two timers.
+ * <p>Each client occupies one virtual thread and one connection, for at most 5s while it sends the request and 30s while it receives the response. A client never blocks the thread that generates responses. {@link ServerLimits} defines the maximum number of clients.
  *
- * <p>The JDK's server reads its limits from system properties once per process. These limits apply
- * if this is the first such server of the process. Limits that the user has set are kept.
+ * <p>The listener uses three daemon platform threads, which are the JDK's dispatcher, a thread that generates responses and a thread that checks passwords. The last two exist only while they have work. The JDK adds two timer threads.
+ *
+ * <p>The JDK's server reads its limits from system properties once per process, so the limits apply only if this is the first such server in the process. Properties that the user has set are not overridden.
  */
 public final class HttpListener implements AutoCloseable {
 
-  /** Connections accepted by the system but not yet by the server. */
+  /**
+   * The maximum number of connections that the kernel queues until the server accepts them.
+   */
   private static final int BACKLOG = 64;
 
   private static final int ANSWERS_WAITING = 64;
 
-  /** The kernel's text for EADDRNOTAVAIL. */
+  /**
+   * The operating system's error message for EADDRNOTAVAIL.
+   */
   private static final String NO_SUCH_ADDRESS = "Cannot assign requested address";
 
   private final HttpServer server;
@@ -62,14 +63,13 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts a listener that serves the sidecar's endpoints.
    *
-   * @param metrics for {@code /metrics}
-   * @param latest the latest report, null before the first; called for each request
-   * @param heatmap the fdatasyncs of the last day, for a report; called for each page that shows
-   *     them
-   * @param history the recent latencies, for the charts
-   * @param inspect has the watch take new readings; called for {@code /api/v1/status?inspect}
+   * @param metrics the metrics to serve at {@code /metrics}
+   * @param latest supplies the latest report, or null before the first report. It is called for each request.
+   * @param heatmap returns the fdatasync heat map of the last 24 hours for a report. It is called for each page that shows the heat map.
+   * @param history supplies the recent latencies for the charts
+   * @param inspect makes the watch take new readings. It is called for {@code /api/v1/status?inspect}.
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -88,14 +88,13 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Begins to listen, with the pages of many clusters.
+   * Starts a listener that serves the endpoints for a fleet of clusters.
    *
-   * @param metrics for {@code /metrics}
-   * @param latest the latest report
-   * @param heatmaps the fdatasyncs of a cluster in the last day, by its name; null if it is not
-   *     watched
-   * @param histories the recent latencies and statuses of a cluster, by its name
-   * @param judge evaluates the targets of a scraper
+   * @param metrics the metrics to serve at {@code /metrics}
+   * @param latest supplies the latest report
+   * @param heatmaps returns the fdatasync heat map of the last 24 hours for a cluster name, or null if the cluster is not monitored
+   * @param histories returns the recent latencies and statuses for a cluster name
+   * @param judge evaluates the targets that a scraper requests
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -114,9 +113,9 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Starts to listen, with the status page of a replayed trace.
+   * Starts a listener that serves the status page of a replayed trace.
    *
-   * @param latest the current page, or null before the first; called for each request
+   * @param latest supplies the current page, or null before the first page is ready. It is called for each request.
    * @throws ListenException if the address cannot be used
    */
   public static HttpListener start(ListenOptions options, Supplier<@Nullable RecordingPage> latest)
@@ -129,7 +128,9 @@ public final class HttpListener implements AutoCloseable {
     return ServerLimits.of(Runtime.getRuntime().maxMemory());
   }
 
-  /** Begins to listen, with any pages and limits. */
+  /**
+   * Starts a listener with the given endpoints and limits.
+   */
   static HttpListener start(
       ListenOptions options,
       WebConfigReloader access,
@@ -144,7 +145,7 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Checks the web configuration and its files, without listening.
+   * Validates the address, the web configuration and the files that it references, without starting a listener.
    *
    * @throws ListenException if the configuration or the address cannot be used
    */
@@ -153,7 +154,9 @@ public final class HttpListener implements AutoCloseable {
     address(options);
   }
 
-  /** The paths of all pages: {@code /metrics} and others. */
+  /**
+   * Returns the paths of all endpoints, such as {@code /metrics}.
+   */
   public static List<String> paths() {
     return Arrays.stream(WebPage.values()).map(WebPage::path).toList();
   }
@@ -191,7 +194,9 @@ public final class HttpListener implements AutoCloseable {
     }
   }
 
-  /** The meaning of the system's message, or else the message itself. */
+  /**
+   * Translates a known bind error into a helpful message. Returns any other error message unchanged.
+   */
   private static String why(BindException refused, int port) {
     String message = String.valueOf(refused.getMessage());
     if (message.contains("Address already in use")) {
@@ -213,7 +218,8 @@ public final class HttpListener implements AutoCloseable {
     boolean interrupted = false;
     while (true) {
       try {
-        // A thread inherits from its starter whether it is a daemon. So a daemon starts the server.
+        // New threads inherit the daemon flag from their parent, so a daemon thread starts the
+        // server.
         starter.join();
         break;
       } catch (InterruptedException later) {
@@ -225,21 +231,23 @@ public final class HttpListener implements AutoCloseable {
     }
   }
 
-  /** The address and port where it listens. */
+  /**
+   * Returns the address and port that the listener is bound to.
+   */
   public InetSocketAddress address() {
     return server.getAddress();
   }
 
   /**
-   * Present problems with the web configuration and its files, one line each: invalid files, for
-   * which the last valid content stays in use, or an expired certificate. Checks the files again if
-   * due.
+   * Returns the current problems with the web configuration and its files, one per line. A problem is either an expired certificate or an invalid file, in which case the last valid content stays in use. Rereads the files first if a check is due.
    */
   public List<String> notices() {
     return access.notices();
   }
 
-  /** Stops at once, also in the middle of requests. */
+  /**
+   * Stops the listener immediately, aborting any requests in progress.
+   */
   @Override
   public void close() {
     server.stop(0);
@@ -248,7 +256,9 @@ public final class HttpListener implements AutoCloseable {
     passwords.close();
   }
 
-  /** Configures TLS for each client by the present web configuration. */
+  /**
+   * Configures TLS for each connection from the current web configuration.
+   */
   private static final class Greeting extends HttpsConfigurator {
 
     private final WebConfigReloader access;

@@ -3,8 +3,7 @@ package io.etcdprobe.export.server;
 import java.util.List;
 
 /**
- * The listener cannot start with the user's settings. {@link #faults} has one line for each
- * problem; the message is the first of them. {@link #passes} is true if waiting may help.
+ * Thrown when the listener cannot start with the user's settings. {@link #faults} returns one line per problem, and the exception message is the first of those lines. {@link #passes} returns true if retrying later may succeed.
  */
 public final class ListenException extends Exception {
 
@@ -20,7 +19,9 @@ public final class ListenException extends Exception {
   }
 
   /**
-   * @param faults at least one
+   * Creates an exception that lists several problems.
+   *
+   * @param faults the descriptions of the problems. The list must not be empty.
    */
   ListenException(List<String> faults, boolean passes) {
     super(faults.getFirst());
@@ -29,14 +30,15 @@ public final class ListenException extends Exception {
   }
 
   /**
-   * Whether all problems may pass without a change of the settings: an address that this machine
-   * does not have yet, a name that does not resolve yet, a file that does not exist yet.
+   * Returns whether all problems may go away without a change to the settings. Examples are an address that is not assigned yet, a name that does not resolve yet, and a file that does not exist yet.
    */
   public boolean passes() {
     return passes;
   }
 
-  /** All problems, a line each; never empty. */
+  /**
+   * Returns one line per problem. The list is never empty.
+   */
   public List<String> faults() {
     return faults;
   }

@@ -15,19 +15,21 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Answers {@code /metrics} as Prometheus's clients do: text or OpenMetrics, compressed or not, as
- * the scraper accepts; with {@code ?name[]=...} only the named metrics or series.
+ * Builds the response to {@code /metrics} in the same way as the Prometheus client libraries. The request headers select the text or OpenMetrics format and gzip compression. The query {@code ?name[]=...} limits the response to the named metrics or series.
  */
 record MetricsAnswer(CollectorRegistry registry) {
 
-  /** A page about three members has some 22,000 characters. */
+  /**
+   * The initial buffer size. The metrics for three members take about 22,000 characters.
+   */
   private static final int USUAL_CHARACTERS = 1 << 15;
 
   WebResponse to(URI request, Headers headers) throws IOException {
     List<String> names = MetricCatalog.series(new Query(request).all("name[]"));
     String type = TextFormat.chooseContentType(headers.getFirst("Accept"));
     boolean compressed = accepts(headers, "gzip");
-    // An encoder would take a lock and allocate an array for each character of a label.
+    // Write to a string first, because a charset encoder would take a lock and allocate an array
+    // for each character of a label.
     StringWriter text = new StringWriter(USUAL_CHARACTERS);
     TextFormat.writeFormat(
         type,

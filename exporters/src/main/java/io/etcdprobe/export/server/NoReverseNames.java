@@ -7,11 +7,9 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.stream.Stream;
 
 /**
- * Disables reverse name lookups for the process. The JDK's HTTPS server looks up the name of each
- * client's address before the handshake, and does not use it. DNS may depend on the failing etcd;
- * then a scrape would wait for the lookup, and block a carrier thread of other virtual threads.
+ * Disables reverse DNS lookups for the process. The JDK's HTTPS server looks up each client's host name before the handshake, although it never uses the name. DNS may depend on the etcd cluster that is failing. A scrape would then wait for the lookup and block a carrier thread that other virtual threads need.
  *
- * <p>The JDK finds this class by {@code META-INF/services} and uses it for the whole process.
+ * <p>The JDK loads this class through {@code META-INF/services} and uses it for the whole process.
  */
 public final class NoReverseNames extends InetAddressResolverProvider {
 

@@ -10,28 +10,30 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks passwords, one at a time in the order of arrival. Earlier results are cached and need no
- * wait. After a wrong password the thread sleeps for as long as the check took, so checks use at
- * most half a processor, beside an etcd.
+ * Verifies passwords one at a time, in order of arrival. Cached results are returned without waiting. After a wrong password, the thread sleeps for as long as the check took. This limits password checks to half a CPU, because the process runs next to etcd.
  */
 final class PasswordVerifier implements AutoCloseable {
 
-  /** The JDK's server closes a connection that gets no answer for half a minute. */
+  /**
+   * The maximum wait for a password check. The JDK's server closes a connection that gets no response within 30s.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Worker worker;
 
   /**
-   * @param places most checks that wait for their turn
+   * Creates a verifier.
+   *
+   * @param places the maximum number of checks that can wait in the queue
    */
   PasswordVerifier(int places) {
     worker = new Worker("etcd-probe-http-passwords", places);
   }
 
   /**
-   * Checks credentials; null if too many other checks are waiting.
+   * Verifies credentials. Returns null if the queue is full or the check times out.
    *
-   * @throws InterruptedException if the request is cancelled or the listener ends
+   * @throws InterruptedException if the request is canceled or the listener is closed
    */
   @Nullable Verdict check(Users users, BasicCredentials credentials) throws InterruptedException {
     Verdict known = users.known(credentials);
@@ -68,7 +70,9 @@ final class PasswordVerifier implements AutoCloseable {
     return found;
   }
 
-  /** Ends. Threads that wait for a result have to be interrupted. */
+  /**
+   * Stops the worker thread. The caller must interrupt any threads that are still waiting for a result.
+   */
   @Override
   public void close() {
     worker.close();

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The parameters of a request. Invalid encodings stay as they are. */
+/**
+ * Parses the query parameters of a request. Values with invalid percent-encoding are kept unchanged.
+ */
 final class Query {
 
   private record Parameter(String name, String value) {}
@@ -25,7 +27,9 @@ final class Query {
     }
   }
 
-  /** The values of a parameter, in their order. */
+  /**
+   * Returns all values of a parameter, in request order.
+   */
   List<String> all(String name) {
     return parameters.stream()
         .filter(parameter -> parameter.name.equals(name))
@@ -33,7 +37,9 @@ final class Query {
         .toList();
   }
 
-  /** The first value of a parameter; empty if it is not given. */
+  /**
+   * Returns the first value of a parameter, or an empty string if the parameter is missing.
+   */
   String first(String name) {
     List<String> all = all(name);
     return all.isEmpty() ? "" : all.getFirst();

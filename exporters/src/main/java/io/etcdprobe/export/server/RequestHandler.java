@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a client and sends the answer. Each request has a virtual thread, which may wait
- * for its client within the limits. Work that needs processor time runs on other threads, one
- * request at a time.
+ * Authenticates a client and sends the response. Each request runs on its own virtual thread, which may wait for the client until the server's timeouts expire. CPU-intensive work runs on separate threads, one request at a time.
  */
 final class RequestHandler implements HttpHandler {
 
@@ -35,12 +33,13 @@ final class RequestHandler implements HttpHandler {
   private static final String TOO_MANY = "Too many requests at once.";
   private static final String ENDING = "etcd-probe is stopping.";
 
-  /** The pages that a listener has. */
+  /**
+   * The set of endpoints that a listener serves.
+   */
   interface Site {
 
     /**
-     * Returns the task that answers a GET. This method runs on the client's own thread and may
-     * block. The task runs on a thread that all clients share, and must not block.
+     * Returns the task that builds the response to a GET request. This method runs on the client's own thread and may block. The task runs on a thread that all clients share, so it must not block.
      */
     Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException;
   }
@@ -52,12 +51,16 @@ final class RequestHandler implements HttpHandler {
   private final ExchangeExecutor exchanges;
   private final long mostBytes;
 
-  /** Size of all answers that are being sent. */
+  /**
+   * The total size in bytes of all responses that are currently being sent.
+   */
   private final AtomicLong bytes = new AtomicLong();
 
   /**
-   * @param exchanges that run this handler
-   * @param mostBytes of all answers that are being sent; a single one may be longer
+   * Creates a handler.
+   *
+   * @param exchanges the executor that runs this handler
+   * @param mostBytes the maximum total size of all responses being sent at once. A single response may exceed it.
    */
   RequestHandler(
       WebConfigReloader access,
@@ -92,7 +95,7 @@ final class RequestHandler implements HttpHandler {
   }
 
   private WebResponse answer(HttpExchange exchange, Users users) {
-    // From here on the client waits, also for the check of its password.
+    // From this point the client is waiting for the server, including during the password check.
     exchanges.answering();
     WebResponse refusal = refusal(exchange, users);
     if (refusal != null) {
@@ -115,7 +118,9 @@ final class RequestHandler implements HttpHandler {
     }
   }
 
-  /** Returns the refusal of a client, or null if it is authorised. */
+  /**
+   * Returns the response that rejects the client, or null if the client is authorized.
+   */
   private @Nullable WebResponse refusal(HttpExchange exchange, Users users) {
     if (users.none()) {
       return null;
@@ -138,8 +143,7 @@ final class RequestHandler implements HttpHandler {
   }
 
   /**
-   * Refuses a request because of the load. The connection is closed, to make room for a waiting
-   * client.
+   * Returns a 503 response for an overloaded server. The response closes the connection to make room for a waiting client.
    */
   private static WebResponse busy(String line) {
     return WebResponse.plain(BUSY, line).with("Retry-After", "5").with("Connection", "close");
@@ -179,7 +183,7 @@ final class RequestHandler implements HttpHandler {
       return;
     }
     exchange.sendResponseHeaders(answer.status(), answer.body().length);
-    // Its last part is written when it is closed, and that waits for the client, too.
+    // Closing the stream writes the last part of the body, which also waits for the client.
     try (OutputStream body = exchange.getResponseBody()) {
       body.write(answer.body());
     }

@@ -15,9 +15,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS context that delegates to the current one for each client, as the JDK's server cannot
- * change its context. Nothing of an earlier context remains: no certificate, no client CA, and no
- * session to resume.
+ * Delegates to the current TLS context for each connection, because the JDK's server cannot replace its context. No certificate, client CA or resumable session from an earlier context stays in use.
  */
 final class RotatingTls extends SSLContext {
 
@@ -26,7 +24,9 @@ final class RotatingTls extends SSLContext {
   }
 
   /**
-   * @param current called for every client
+   * Returns a context that delegates to the supplied context.
+   *
+   * @param current supplies the current context. It is called for every connection.
    */
   static SSLContext of(Supplier<SSLContext> current) {
     return new RotatingTls(new Current(current), current.get().getProvider());

@@ -3,44 +3,47 @@ package io.etcdprobe.export.server;
 import java.util.Map;
 
 /**
- * Limits for all clients together, which protect the heap from unknown clients.
+ * Defines limits on all clients combined, so that untrusted clients cannot exhaust the heap.
  *
- * <p>A sidecar's heap has 20 MB, of which it uses 7 to 9 MB itself. Of what is left, connections
- * with buffers get half, and answers that are being sent an eighth. The rest is for the young
- * generation (2 MB) and for garbage between two collections.
+ * <p>A sidecar has a 20 MB heap and uses 7 to 9 MB of it for its own work. Half of the remainder goes to connection buffers, and one eighth goes to responses that are being sent. The rest is for the young generation (2 MB) and for garbage between collections.
  *
- * @param exchanges requests at a time, from a connection's first byte to the answer's last one; see
- *     {@link ExchangeExecutor}
- * @param idle connections that are kept between two requests
- * @param answerBytes bodies of all answers that are being sent; a single answer may be longer
+ * @param exchanges the maximum number of concurrent requests, each counted from the connection's first byte to the response's last byte. See {@link ExchangeExecutor}.
+ * @param idle the maximum number of idle keep-alive connections
+ * @param answerBytes the maximum total size of all response bodies being sent, in bytes. A single response may exceed it.
  */
 record ServerLimits(int exchanges, int idle, long answerBytes) {
 
   /**
-   * Bytes that a connection holds. Measured on Java 25 with as much unfinished as a client can: 108
-   * to 148 KB in a TLS handshake, 131 KB after it with long headers, 80 KB without TLS.
+   * The heap memory to reserve per connection, in bytes. The worst cases measured on Java 25 were 108 to 148 KB during a TLS handshake, 131 KB after the handshake with long headers, and 80 KB without TLS.
    */
   private static final int CONNECTION_BYTES = 160 << 10;
 
-  /** Largest heap use of a sidecar without clients. */
+  /**
+   * The maximum heap usage of a sidecar that has no clients.
+   */
   private static final int OWN_BYTES = 9 << 20;
 
   /**
-   * Least number of exchanges, for a scraper beside a few other clients, even if the heap is too
-   * small.
+   * The minimum number of connections with buffers, even if the heap is too small. It allows for one scraper and a few other clients.
    */
   private static final int LEAST_BUFFERED = 4;
 
-  /** Connections at a time. One that has sent nothing yet holds 3 KB. */
+  /**
+   * The maximum number of open connections. A connection that has sent nothing yet uses 3 KB.
+   */
   private static final int CONNECTIONS = 128;
 
   private static final int MOST_IDLE = 32;
 
-  /** Exchanges for clients whose password needs no check, beside those that wait for one. */
+  /**
+   * The number of exchanges that are reserved for clients that need no password check, so that queued checks cannot use them all.
+   */
   private static final int UNCHECKED = 8;
 
   /**
-   * @param heapBytes the most that the heap can have
+   * Computes the limits for a given heap size.
+   *
+   * @param heapBytes the maximum heap size, in bytes
    */
   static ServerLimits of(long heapBytes) {
     long left = Math.max(0, heapBytes - OWN_BYTES);
@@ -49,37 +52,37 @@ record ServerLimits(int exchanges, int idle, long answerBytes) {
     return new ServerLimits((int) Math.min(CONNECTIONS, buffered - idle), (int) idle, left / 8);
   }
 
-  /** Most requests that wait until their password is checked. */
+  /**
+   * Returns the maximum number of requests that may wait for a password check.
+   */
   int passwordChecks() {
     return Math.max(exchanges / 2, exchanges - UNCHECKED);
   }
 
   /**
-   * Sets the limits of the JDK's server. It reads them from system properties once per process,
-   * when its classes are initialised. So this must come before the first server of the process,
-   * even one that other code makes. Properties that are already set stay as they are.
+   * Applies the limits to the JDK's HTTP server through system properties. The JDK reads them once per process, when its server classes are initialized. This method must therefore run before any code in the process creates a server. Properties that are already set are not changed.
    */
   void set() {
     Map.ofEntries(
-            // Idle ones included; a further one is closed at once.
+            // This limit includes idle connections. Any further connection is closed immediately.
             Map.entry("jdk.httpserver.maxConnections", Integer.toString(CONNECTIONS)),
             Map.entry("sun.net.httpserver.maxIdleConnections", Integer.toString(idle)),
-            // Seconds until a connection is closed that sends nothing or only a part of a request.
+            // The timeout in seconds for a connection that sends nothing or only part of a request.
             Map.entry("sun.net.httpserver.maxReqTime", "5"),
-            // Milliseconds between two searches for connections that sent nothing.
+            // The interval in milliseconds between checks for connections that have sent nothing.
             Map.entry("sun.net.httpserver.clockTick", "2000"),
-            // Seconds for the answer, because a client may read slowly.
+            // The timeout in seconds for sending the response, because a client may read slowly.
             Map.entry("sun.net.httpserver.maxRspTime", "30"),
-            // Seconds until an idle connection is closed: more than the usual minute between
-            // scrapes.
+            // The idle timeout in seconds. It is longer than the usual scrape interval of one
+            // minute.
             Map.entry("sun.net.httpserver.idleInterval", "75"),
             Map.entry("sun.net.httpserver.maxReqHeaders", "64"),
             Map.entry("sun.net.httpserver.maxReqHeaderSize", "16384"),
-            // Bytes of a request's body that are read and thrown away, so that its connection can
-            // be kept.
+            // Up to this many bytes of a request body are read and discarded, so that the
+            // connection can be reused.
             Map.entry("sun.net.httpserver.drainAmount", "16384"),
-            // Otherwise an answer on a kept connection waits for the client's delayed
-            // acknowledgement.
+            // Without TCP_NODELAY, a response on a keep-alive connection waits for the client's
+            // delayed ACK.
             Map.entry("sun.net.httpserver.nodelay", "true"))
         .forEach((property, value) -> {
           if (System.getProperty(property) == null) {

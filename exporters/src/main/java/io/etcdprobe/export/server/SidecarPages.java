@@ -16,7 +16,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes each page from the latest report at each request. */
+/**
+ * Serves the sidecar's HTTP endpoints. Each response is generated from the latest report.
+ */
 final class SidecarPages implements RequestHandler.Site {
 
   static final int OK = 200;
@@ -31,8 +33,10 @@ final class SidecarPages implements RequestHandler.Site {
   private final Runnable inspect;
 
   /**
-   * @param heatmap the fdatasyncs of the last day
-   * @param inspect has the watch take new readings, for {@code /api/v1/status?inspect}
+   * Creates the sidecar's endpoints.
+   *
+   * @param heatmap returns the fdatasync heat map of the last 24 hours
+   * @param inspect makes the watch take new readings. It is called for {@code /api/v1/status?inspect}.
    */
   SidecarPages(
       SidecarMetrics metrics,
@@ -75,7 +79,9 @@ final class SidecarPages implements RequestHandler.Site {
     };
   }
 
-  /** The page for people. */
+  /**
+   * Returns the HTML status page.
+   */
   private WebResponse start() {
     SidecarReport report = latest.get();
     StatusPage page =
@@ -89,9 +95,9 @@ final class SidecarPages implements RequestHandler.Site {
   }
 
   /**
-   * A page for programs.
+   * Returns a JSON response, or a 503 error if there is no report yet.
    *
-   * @param line makes the document
+   * @param line converts the latest report to a JSON document
    */
   private WebResponse json(Function<SidecarReport, String> line) {
     SidecarReport report = latest.get();

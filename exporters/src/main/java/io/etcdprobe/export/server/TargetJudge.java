@@ -3,11 +3,15 @@ package io.etcdprobe.export.server;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import java.time.Duration;
 
-/** Evaluates the clusters of a scraper's requests, like Prometheus's multi-target exporters. */
+/**
+ * Evaluates the cluster that a scrape request names as its target, following the Prometheus multi-target exporter pattern.
+ */
 @FunctionalInterface
 public interface TargetJudge {
 
-  /** The target is not permitted; the message has the reason. */
+  /**
+   * Thrown when a target is not permitted. The message gives the reason.
+   */
   class RefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -17,7 +21,9 @@ public interface TargetJudge {
     }
   }
 
-  /** The target cannot be watched now, because too many others are. */
+  /**
+   * Thrown when a target cannot be monitored because too many other targets are already being monitored.
+   */
   final class FullException extends RefusedException {
 
     private static final long serialVersionUID = 1L;
@@ -28,13 +34,13 @@ public interface TargetJudge {
   }
 
   /**
-   * Returns the state of a target, and waits for its first evaluation if necessary.
+   * Returns the state of a target, waiting for its first evaluation if necessary.
    *
-   * @param target client URLs or addresses of its members, with commas
-   * @param module the name of a module in the configuration; empty if none was given
-   * @param timeout how long to wait
+   * @param target the comma-separated client URLs or addresses of the cluster's members
+   * @param module the name of a module in the configuration, or empty if none was given
+   * @param timeout the maximum time to wait
    * @throws RefusedException if the module is not configured or does not permit the target
-   * @throws FullException if too many others are watched
+   * @throws FullException if too many other targets are being monitored
    */
   ClusterState judge(String target, String module, Duration timeout)
       throws RefusedException, InterruptedException;

@@ -24,19 +24,21 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a TLS context from the content of the files.
+ * Holds the server's TLS context, which is built from the configured certificate and key files.
  *
- * @param end when the certificate expires
+ * @param end the time when the certificate expires
  */
 record TlsIdentity(SSLContext context, Instant end) {
 
-  /** The key store exists only in this process, but the JDK wants a password for the key in it. */
+  /**
+   * A placeholder password. The key store exists only in memory, but the JDK requires a password for the key.
+   */
   private static final char[] NO_SECRET = "in-memory".toCharArray();
 
   /**
-   * Makes TLS from the files; null if they are invalid or for plain HTTP.
+   * Builds the TLS context from the files. Returns null if the files are invalid or TLS is not configured.
    *
-   * @param faults receives all problems
+   * @param faults receives all errors
    */
   static @Nullable TlsIdentity of(WebFiles files, WebConfigErrors faults) {
     WebConfig.Tls tls = files.config().tls();
@@ -101,7 +103,9 @@ record TlsIdentity(SSLContext context, Instant end) {
     return store;
   }
 
-  /** Reads the certificates of a file. A file without certificates is a fault. */
+  /**
+   * Parses the certificates in a file. Reports an error if the file contains none.
+   */
   private static List<X509Certificate> certificates(@Nullable Held file, WebConfigErrors faults) {
     List<X509Certificate> certificates = new ArrayList<>();
     if (file == null) {

@@ -17,21 +17,25 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks users' passwords against their bcrypt hashes, which takes long by design. Results are
- * cached by a keyed digest, so repeated scrapes cost no further check, with a right or a wrong
- * password. An unknown name takes as long as a wrong password.
+ * Verifies user passwords against their bcrypt hashes, which is slow by design. Results for both correct and wrong passwords are cached under a keyed digest, so repeated scrapes need no further bcrypt check. An unknown user name takes as long to check as a wrong password.
  */
 final class Users {
 
   private static final String DIGEST = "HmacSHA256";
 
-  /** Most cached results of valid credentials; there are fewer users. */
+  /**
+   * The maximum number of cached valid credentials. It is higher than any expected number of users.
+   */
   private static final int MAX_RIGHT = 256;
 
-  /** Most cached results of invalid credentials; the one used longest ago is dropped first. */
+  /**
+   * The maximum number of cached invalid credentials. The least recently used entry is evicted first.
+   */
   private static final int MAX_WRONG = 1024;
 
-  /** The result of a check. */
+  /**
+   * The result of a password check.
+   */
   enum Verdict {
     RIGHT,
     WRONG
@@ -55,7 +59,9 @@ final class Users {
           });
 
   /**
-   * @param hashes by name
+   * Creates a password checker with an empty cache.
+   *
+   * @param hashes the bcrypt hashes, keyed by user name
    */
   Users(Map<String, String> hashes) {
     this.hashes = Map.copyOf(hashes);
@@ -65,7 +71,9 @@ final class Users {
     this.hashOfNobody = hashOfNobody(hashes);
   }
 
-  /** A hash that fits no password, with the highest cost among the users' hashes. */
+  /**
+   * Returns a dummy hash that matches no password and has the highest cost of any user's hash.
+   */
   private static String hashOfNobody(Map<String, String> hashes) {
     String cost =
         hashes.values().stream()
@@ -75,18 +83,24 @@ final class Users {
     return "$2b$" + cost + "$" + ".".repeat(53);
   }
 
-  /** Whether there are no users, so that no password is needed. */
+  /**
+   * Returns whether no users are configured, in which case no password is required.
+   */
   boolean none() {
     return hashes.isEmpty();
   }
 
-  /** The result of an earlier check, or null; quick. */
+  /**
+   * Returns the cached result for the credentials, or null if there is none. This lookup is fast.
+   */
   @Nullable Verdict known(BasicCredentials basicCredentials) {
     ByteBuffer digest = digest(basicCredentials);
     return right.contains(digest) ? Verdict.RIGHT : wrong.get(digest);
   }
 
-  /** Checks credentials; takes tens to hundreds of milliseconds. */
+  /**
+   * Verifies the credentials with bcrypt and caches the result. This takes tens to hundreds of milliseconds.
+   */
   Verdict check(BasicCredentials basicCredentials) {
     String hash = hashes.get(basicCredentials.name());
     boolean fits =

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A web configuration file.
+ * The parsed content of a web configuration file.
  *
- * @param tls TLS settings, or null for plain HTTP
- * @param users bcrypt hashes by name; if empty, no password is needed
- * @param headers sent with every answer
+ * @param tls the TLS settings, or null for plain HTTP
+ * @param users the bcrypt hashes, keyed by user name. If the map is empty, no password is required.
+ * @param headers the HTTP headers that are sent with every response
  */
 record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, String> headers) {
 
@@ -22,18 +22,17 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
   }
 
   /**
-   * A file in the configuration.
+   * A file that the web configuration references.
    *
-   * @param path absolute
-   * @param place its key's place in the configuration, for error messages: {@code web.yaml:3:
-   *     tls_server_config.cert_file: }
+   * @param path the absolute path of the file
+   * @param place the location of the reference, used as a prefix for error messages, such as {@code web.yaml:3: tls_server_config.cert_file: }
    */
   record NamedFile(Path path, String place) {}
 
   /**
-   * TLS settings.
+   * The TLS settings.
    *
-   * @param protocols by the JDK's names
+   * @param protocols the enabled protocols, using the JDK's names such as TLSv1.3
    */
   record Tls(
       NamedFile certificate,
@@ -47,7 +46,9 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
     }
   }
 
-  /** Requirements for a client's certificate; the names are Go's. */
+  /**
+   * The requirements for client certificates. The names are the same as in Go's TLS library.
+   */
   enum ClientAuth {
     NO_CLIENT_CERT("NoClientCert", false, false, false),
     REQUEST_CLIENT_CERT("RequestClientCert", true, false, false),
@@ -79,13 +80,17 @@ record WebConfig(@Nullable Tls tls, Map<String, String> users, Map<String, Strin
       return needed;
     }
 
-    /** Whether a client's certificate, if there is one, must be signed by the client CA. */
+    /**
+     * Returns whether a certificate that a client presents must be signed by the client CA.
+     */
     boolean verified() {
       return verified;
     }
   }
 
-  /** The fields without the hashes. */
+  /**
+   * Describes the configuration without revealing the password hashes.
+   */
   @Override
   public String toString() {
     return "WebConfig[tls=" + tls + ", users=" + users.size() + "]";

@@ -14,40 +14,50 @@ final class WebConfigErrors implements YamlFaults {
   private int missing;
 
   /**
-   * @param file the web configuration
+   * Creates an empty list of errors.
+   *
+   * @param file the path of the web configuration file
    */
   WebConfigErrors(Path file) {
     this.file = file;
   }
 
-  /** Adds an error of the file as a whole. */
+  /**
+   * Adds an error that applies to the whole file.
+   */
   @Override
   public void add(String what) {
     lines.add(file + ": " + what);
   }
 
   /**
-   * Adds an error at one place of the file.
+   * Adds an error for a specific location in the file.
    *
-   * @param line from 1
-   * @param key with dots between its parts; empty for the whole document
+   * @param line the line number, starting at 1
+   * @param key the dotted path of the key, or empty for the whole document
    */
   @Override
   public void add(int line, String key, String what) {
     lines.add(place(line, key) + what);
   }
 
-  /** {@code web.yaml:3: tls_server_config.cert_file: }. */
+  /**
+   * Formats a location as a prefix for an error message, such as {@code web.yaml:3: tls_server_config.cert_file: }.
+   */
   String place(int line, String key) {
     return file + ":" + line + ": " + (key.isEmpty() ? "" : OneLine.brief(key) + ": ");
   }
 
-  /** Adds an error of the file that is named at a place. */
+  /**
+   * Adds an error about a file that the configuration references at the given location.
+   */
   void addAt(String place, String what) {
     lines.add(place + what);
   }
 
-  /** Adds a missing file that is named at a place. */
+  /**
+   * Adds an error for a referenced file that does not exist.
+   */
   void addMissing(String place, String name) {
     addAt(place, name + "does not exist");
     missing++;
@@ -58,7 +68,9 @@ final class WebConfigErrors implements YamlFaults {
   }
 
   /**
-   * @throws ListenException with all errors, if there are any
+   * Throws an exception if any errors were collected.
+   *
+   * @throws ListenException if there are errors. The exception lists all of them.
    */
   void check() throws ListenException {
     if (!lines.isEmpty()) {

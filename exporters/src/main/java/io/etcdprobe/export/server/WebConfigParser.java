@@ -19,10 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a web configuration file, in the form that Prometheus's exporters share (the exporter
- * toolkit). Each key has the same meaning as in the toolkit, or is rejected. An unknown key is an
- * error, because a misspelt one must not disable authentication. Error messages have keys, never
- * values that can be secrets.
+ * Parses a web configuration file in the format of the Prometheus exporter toolkit. Each key either has the same meaning as in the toolkit or is rejected. An unknown key is an error, because a misspelled key must not disable authentication. Error messages name keys but never include values that could be secret.
  */
 record WebConfigParser(Path file, WebConfigErrors faults) {
 
@@ -31,24 +28,32 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
   private static final String HTTP = "http_server_config";
   private static final String RATE_LIMIT = "rate_limit";
 
-  /** The limits of bcrypt itself. */
+  /**
+   * The lowest cost that bcrypt allows. The next constant is the highest.
+   */
   private static final int LEAST_COST = 4;
 
   private static final int GREATEST_COST = 31;
 
-  /** 2^14 rounds take about a second; each step doubles the time. */
+  /**
+   * The highest bcrypt cost that etcd-probe accepts. A cost of 14 (2^14 rounds) takes about a second, and each increment doubles the time.
+   */
   private static final int MAX_COST = 14;
 
   private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
 
   private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
 
-  /** The JDK's names. The two older protocols are switched off in the JDK. */
+  /**
+   * The JDK's protocol names, in the order of {@code VERSIONS}. TLS 1.0 and 1.1 have no name here because the JDK disables them.
+   */
   private static final List<String> PROTOCOLS = List.of("", "", "TLSv1.2", "TLSv1.3");
 
   private static final int OLDEST = VERSIONS.indexOf("TLS12");
 
-  /** Older names of client authentications, which the exporter toolkit accepts too. */
+  /**
+   * Legacy values of client_auth_type that the exporter toolkit also accepts.
+   */
   private static final Map<String, ClientAuth> OLDER_NAMES =
       Map.of("RequireClientCert", ClientAuth.REQUIRE_ANY_CLIENT_CERT);
 
@@ -62,7 +67,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
           "max_version",
           "prefer_server_cipher_suites");
 
-  /** Keys that only the exporter toolkit accepts, with the alternative. */
+  /**
+   * The keys that the exporter toolkit supports but etcd-probe does not, each with an error message that says what to do instead.
+   */
   private static final Map<String, String> NOT_TAKEN =
       Map.of(
           "cert", "is not supported. Save it in a file and set cert_file",
@@ -75,7 +82,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
           "curve_preferences",
               "is not supported because the JDK's default curves are used. Remove it");
 
-  /** The headers that Prometheus's exporters allow, with their values where these are limited. */
+  /**
+   * The response headers that the exporter toolkit allows, with their permitted values. An empty list permits any value.
+   */
   private static final Map<String, List<String>> HEADERS =
       Map.of(
           "Content-Security-Policy", List.of(),
@@ -85,9 +94,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
           "X-XSS-Protection", List.of());
 
   /**
-   * Returns a file's valid parts.
+   * Parses a web configuration and returns its valid parts.
    *
-   * @param file the file with this text; relative paths are relative to its directory
+   * @param file the file from which the text was read. Relative paths are resolved against its directory.
    * @param faults receives all errors
    */
   static WebConfig parse(Path file, String text, WebConfigErrors faults) {
@@ -214,7 +223,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     return users;
   }
 
-  /** The problem with a hash's cost, or null. */
+  /**
+   * Returns an error message if the bcrypt cost is out of range or too slow, or null if it is acceptable.
+   */
   private static @Nullable String unusable(int cost) {
     String problem =
         cost < LEAST_COST || cost > GREATEST_COST
@@ -231,7 +242,8 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
       return headers;
     }
     http.allow(List.of("headers", "http2"), Map.of());
-    // The value makes no difference: clients that speak HTTP/2 also speak HTTP/1.1.
+    // The value is validated but ignored, because clients that support HTTP/2 also support
+    // HTTP/1.1.
     http.truth("http2");
     WebConfigSection wanted = http.section("headers");
     if (wanted == null) {
@@ -253,7 +265,9 @@ record WebConfigParser(Path file, WebConfigErrors faults) {
     return headers;
   }
 
-  /** Accepts a rate limit only if it is switched off. */
+  /**
+   * Validates the rate_limit section, which is accepted only if rate limiting is disabled.
+   */
   private static void rateLimit(@Nullable WebConfigSection limit) {
     if (limit == null) {
       return;

@@ -10,26 +10,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The web configuration and its files, reloaded when they change. For each client, the files are
- * checked if the last check is more than a few seconds old. If they are invalid, the last valid
- * content stays in use, and {@link #notices} has the reason.
+ * Holds the web configuration and its files, and reloads them when they change. A client request triggers a check of the files if the last check is more than a few seconds old. If the files are invalid, the last valid content stays in use and {@link #notices} reports the reason.
  */
 final class WebConfigReloader {
 
-  /** Time between two readings of the files. */
+  /**
+   * The minimum interval between two checks of the files.
+   */
   static final long CHECK_NANOS = Duration.ofSeconds(3).toNanos();
 
   /**
-   * A fault is reported from this many faulty readings in a row on. Certificate and key are written
-   * one after the other, so they may not match for a moment.
+   * The number of consecutive failed checks after which an error is reported. The certificate and key are updated one after the other, so they may briefly not match.
    */
   private static final int CHECKS_UNTIL_REPORTED = 2;
 
   /**
-   * The content in use.
+   * The configuration that is currently in use.
    *
-   * @param tls null for plain HTTP
-   * @param users the users and their passwords
+   * @param tls the TLS identity, or null for plain HTTP
+   * @param users the users and their password hashes
    */
   record State(WebConfig config, @Nullable TlsIdentity tls, Users users) {}
 
@@ -42,7 +41,7 @@ final class WebConfigReloader {
   private volatile List<String> faults = List.of();
   private volatile long checkedAt;
 
-  // Used only under the lock.
+  // These fields are accessed only while holding the lock.
   private WebFiles files;
   private int failedChecks;
 
@@ -63,10 +62,10 @@ final class WebConfigReloader {
   }
 
   /**
-   * Reads the files now and later, with the caller's clocks.
+   * Loads the configuration and returns a reloader that uses the given clocks.
    *
-   * @param clock for the time between two checks
-   * @param dayTime for the expiry of certificates
+   * @param clock measures the time between checks
+   * @param dayTime the wall clock, used to detect expired certificates
    */
   static WebConfigReloader of(@Nullable Path file, NanoClock clock, InstantSource dayTime)
       throws ListenException {
@@ -77,7 +76,9 @@ final class WebConfigReloader {
     return new State(files.config(), TlsIdentity.of(files, faults), users);
   }
 
-  /** The content in use; checks the files first if due. */
+  /**
+   * Returns the current configuration. Rereads the files first if a check is due.
+   */
   State now() {
     Path path = file;
     if (path != null && clock.nanoTime() - checkedAt >= CHECK_NANOS && checking.tryLock()) {
@@ -92,7 +93,9 @@ final class WebConfigReloader {
     return state;
   }
 
-  /** Problems with the files, one line each. */
+  /**
+   * Returns the current problems with the files, one per line.
+   */
   List<String> notices() {
     TlsIdentity tls = now().tls();
     List<String> notices = new ArrayList<>(faults);
@@ -123,7 +126,7 @@ final class WebConfigReloader {
       wrong.check();
       return;
     }
-    // A renewed certificate does not require that every password is checked again.
+    // Keep the cached password results if only the certificate was renewed.
     boolean sameUsers = now.config().users().equals(files.config().users());
     State next = state(now, sameUsers ? state.users() : new Users(now.config().users()), wrong);
     wrong.check();

@@ -10,14 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys and values of a web configuration file that belong together.
+ * One section (a YAML mapping) of a web configuration file.
  *
- * @param at the keys above them, with dots; empty at the top
+ * @param at the dotted path of the section, or empty for the top level
  * @param faults receives all errors
  */
 record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
 
-  /** A part of the file as a section; null if it is empty or something else. */
+  /**
+   * Returns a YAML node as a section. Returns null if the node is empty, and also reports an error if it is not a mapping.
+   */
   static @Nullable WebConfigSection of(String at, @Nullable YamlNode node, WebConfigErrors faults) {
     return switch (node) {
       case null -> null;
@@ -30,7 +32,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     };
   }
 
-  /** The section below a key; null if there is none. */
+  /**
+   * Returns the nested section under a key, or null if there is none.
+   */
   @Nullable WebConfigSection section(String key) {
     return of(path(key), mapping.get(key), faults);
   }
@@ -48,9 +52,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
   }
 
   /**
-   * Refuses all other keys.
+   * Reports an error for every key that is not in the list of known keys.
    *
-   * @param notTaken the reasons for some of these, by key
+   * @param notTaken specific error messages for unsupported keys, by key
    */
   void allow(List<String> known, Map<String, String> notTaken) {
     for (Entry entry : entries()) {
@@ -63,7 +67,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     }
   }
 
-  /** The text behind a key; null if there is none. */
+  /**
+   * Returns the string value of a key, or null if there is none.
+   */
   @Nullable String text(String key) {
     return switch (mapping.get(key)) {
       case null -> null;
@@ -75,7 +81,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     };
   }
 
-  /** The switch behind a key; null if there is none. */
+  /**
+   * Returns the boolean value of a key, or null if there is none.
+   */
   @Nullable Boolean truth(String key) {
     YamlNode value = mapping.get(key);
     Boolean truth = value instanceof Scalar scalar ? scalar.truth() : null;
@@ -85,7 +93,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     return truth;
   }
 
-  /** Reports an error of the whole section. */
+  /**
+   * Reports an error that applies to the whole section.
+   */
   void fault(String what) {
     faults.add(mapping.line(), at, what);
   }
@@ -98,7 +108,9 @@ record WebConfigSection(String at, Mapping mapping, WebConfigErrors faults) {
     faults.add(line(key), path(key), what);
   }
 
-  /** The place of a key, to begin a message with. */
+  /**
+   * Returns the location of a key, formatted as a prefix for an error message.
+   */
   String place(String key) {
     return faults.place(line(key), path(key));
   }

@@ -13,30 +13,35 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of the web configuration and its files. Two readings are equal if all contents are,
- * so a change is detected however a file was replaced.
+ * Holds a snapshot of the web configuration and the files that it references. Two snapshots are equal if all contents are equal, so a change is detected regardless of how a file was replaced.
  */
 record WebFiles(
     WebConfig config, @Nullable Held certificate, @Nullable Held key, @Nullable Held clientCa) {
 
   static final WebFiles NONE = new WebFiles(WebConfig.NONE, null, null, null);
 
-  /** Largest file. All CAs of a system take some 200 KB. */
+  /**
+   * The size limit for a file, in bytes. For comparison, a system's complete CA bundle is about 200 KB.
+   */
   private static final int MAX_BYTES = 1 << 20;
 
   /**
-   * A file and its bytes.
+   * A referenced file and its content.
    *
-   * @param text its bytes as Latin-1
+   * @param text the file's bytes, decoded as Latin-1
    */
   record Held(NamedFile file, String text) {
 
-    /** Adds an error of this file. */
+    /**
+     * Reports an error about this file.
+     */
     void fault(WebConfigErrors faults, String what) {
       faults.addAt(file.place(), file.path() + " " + what);
     }
 
-    /** The file without its content. */
+    /**
+     * Returns only the file's path, so that its content is never printed.
+     */
     @Override
     public String toString() {
       return file.path().toString();
@@ -44,7 +49,7 @@ record WebFiles(
   }
 
   /**
-   * Reads all files. A file that cannot be read is null.
+   * Reads the configuration and all files that it references. A referenced file that cannot be read is null in the result.
    *
    * @param faults receives all errors
    */
@@ -83,7 +88,9 @@ record WebFiles(
   }
 
   /**
-   * @param name the file's name in the error message, after the place
+   * Reads a file, or reports an error and returns null if the file is unreadable or too large.
+   *
+   * @param name the file name to show in the error message, after the location
    */
   private static byte @Nullable [] bytes(
       Path path, String place, String name, WebConfigErrors faults) {
@@ -106,7 +113,9 @@ record WebFiles(
     return null;
   }
 
-  /** The configuration without the files' content. */
+  /**
+   * Describes the configuration without the content of the files.
+   */
   @Override
   public String toString() {
     return config.toString();

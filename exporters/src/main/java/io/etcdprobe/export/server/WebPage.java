@@ -4,31 +4,51 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The pages, in the order of the table in {@code docs/reference/listener.md}. */
+/**
+ * The HTTP endpoints, in the same order as the table in {@code docs/reference/listener.md}.
+ */
 enum WebPage {
-  /** For people. */
+  /**
+   * The HTML status page.
+   */
   START("/", null),
-  /** What to do about each finding and alert. */
+  /**
+   * The runbook, which explains how to handle each finding and alert.
+   */
   RUNBOOK("/runbook", "Runbook"),
 
-  /** For Prometheus. */
+  /**
+   * The Prometheus metrics.
+   */
   METRICS("/metrics", "Metrics"),
-  /** Everything, for programs. */
+  /**
+   * The full status as JSON.
+   */
   STATUS("/api/v1/status", "Status as JSON"),
-  /** Findings, for programs. */
+  /**
+   * The current findings as JSON.
+   */
   FINDINGS("/api/v1/findings", "Findings as JSON"),
-  /** The fdatasyncs of the last day, for programs. */
+  /**
+   * The fdatasync heat map of the last 24 hours as JSON.
+   */
   HEATMAP("/api/v1/heatmap", "Heat map as JSON"),
-  /** Whether the process is alive. */
+  /**
+   * The liveness check, which succeeds while the process is running.
+   */
   HEALTHY("/-/healthy", null),
-  /** Whether there is a first report. */
+  /**
+   * The readiness check, which succeeds once the first report exists.
+   */
   READY("/-/ready", null);
 
   private final String path;
   private final @Nullable String link;
 
   /**
-   * @param link the name of the link on the page for people, or null if there is no link
+   * Defines an endpoint.
+   *
+   * @param link the text of the link on the status page, or null if the status page does not link to this endpoint
    */
   WebPage(String path, @Nullable String link) {
     this.path = path;
@@ -39,7 +59,9 @@ enum WebPage {
     return path;
   }
 
-  /** The page at a path, or null if there is none. */
+  /**
+   * Returns the endpoint with the given path, or null if there is none.
+   */
   static @Nullable WebPage at(@Nullable String path) {
     for (WebPage page : values()) {
       if (page.path.equals(path)) {
@@ -49,7 +71,9 @@ enum WebPage {
     return null;
   }
 
-  /** The links of the page for people: names by addresses, relative to that page. */
+  /**
+   * Returns the links for the status page, as a map from relative URL to link text.
+   */
   static Map<String, String> links() {
     Map<String, String> links = new LinkedHashMap<>();
     for (WebPage page : values()) {

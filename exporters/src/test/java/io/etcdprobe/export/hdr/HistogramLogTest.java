@@ -23,7 +23,7 @@ class HistogramLogTest {
   private static final Instant START = Instant.parse("2026-01-02T03:04:05.500Z");
 
   @Test
-  void shouldBeReadByHdrHistogramsOwnReaderWithNothingLost() throws IOException {
+  void roundTripsThroughHdrHistogramLogReader() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Map<String, Histogram> written = new HashMap<>();
     try (HistogramLog log = new HistogramLog(out, "0.1.0", "disk", "/var/lib/etcd")) {
@@ -56,7 +56,7 @@ class HistogramLogTest {
   }
 
   @Test
-  void shouldTellInItsCommentsWhatItHolds() throws IOException {
+  void describesContentInHeaderComments() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     new HistogramLog(out, "0.1.0", "disk", "/evil\npath").close();
 
@@ -68,7 +68,7 @@ class HistogramLogTest {
   }
 
   @Test
-  void shouldNotHideThatItCouldNotBeWritten() {
+  void throwsOnCloseWhenWriteFailed() {
     OutputStream full =
         new OutputStream() {
           @Override

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows the page in a real browser, from the real listener, under its real policy. */
+/**
+ * Loads the status page in a real browser, served by the real listener with its real Content-Security-Policy.
+ */
 class BrowserIT {
 
   @TempDir(cleanup = CleanupMode.NEVER)
@@ -36,7 +38,7 @@ class BrowserIT {
   }
 
   @Test
-  void shouldShowWhatIsWrongAndComplainOfNothing() throws Exception {
+  void showsCriticalFindingWithoutBrowserErrors() throws Exception {
     try (HttpListener listener = Listeners.open(null, SidecarReports.critical())) {
       Chromium.Shown shown = Chromium.show(Listeners.url(listener, "/"), directory);
 
@@ -48,7 +50,7 @@ class BrowserIT {
   }
 
   @Test
-  void shouldRunNothingOfWhatHostileNamesSay() throws Exception {
+  void doesNotExecuteScriptsInMaliciousMemberNames() throws Exception {
     try (HttpListener listener =
         Listeners.open(
             null,
@@ -65,9 +67,11 @@ class BrowserIT {
     }
   }
 
-  /** One browser checks everything, because its start takes most of the time. */
+  /**
+   * Runs all checks in one browser session, because starting the browser takes most of the time.
+   */
   @Test
-  void fitsTheFirstScreenAndRefreshesInPlace() throws Exception {
+  void showsKeyContentWithoutScrollingAndRefreshesInPlace() throws Exception {
     ClusterHistory history = Histories.troubled();
     String healthy = status(SidecarReports.healthy(), Histories.healthy(5));
     String critical = status(SidecarReports.critical(), history);
@@ -81,7 +85,7 @@ class BrowserIT {
         "/fleet",
         () -> new FleetPage(FleetReports.of(4), name -> history, "", FleetReports.NOW).render());
     serve(server, "/runbook", () -> Runbook.bundled().render());
-    // The third response is empty, as from a proxy in front of a sidecar that has exited.
+    // The third response is empty, which simulates a proxy in front of a sidecar that has exited.
     serve(
         server,
         "/changing",
@@ -114,7 +118,9 @@ class BrowserIT {
     return new StatusPage(report, Heatmaps.day(), history, WatchReports.NOW, Map.of()).render();
   }
 
-  /** Serves a page in place of the real listener, whose pages refuse to be shown in a frame. */
+  /**
+   * Serves a page from a plain HTTP server, because the real listener does not allow its pages to be shown in a frame.
+   */
   private static void serve(HttpServer server, String path, Supplier<String> page) {
     server.createContext(
         path,

@@ -7,14 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A real browser that shows a page and returns the result. */
+/**
+ * Loads a page in headless Chromium and returns the resulting document and log.
+ */
 public final class Chromium {
 
   /**
-   * What the browser showed.
+   * The result of loading a page in the browser.
    *
-   * @param document after the page was loaded
-   * @param log of the console and the engine
+   * @param document the DOM after the page has loaded
+   * @param log the output of the browser's console and engine
    */
   public record Shown(String document, String log) {}
 

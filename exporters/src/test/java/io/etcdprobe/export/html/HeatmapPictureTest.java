@@ -19,14 +19,18 @@ class HeatmapPictureTest {
     return Templates.render("watch/heatmap.jte", new HeatmapPicture(map));
   }
 
-  /** Collapses whitespace as a browser does, and breaks the line between adjacent tags. */
+  /**
+   * Collapses whitespace as a browser does, and inserts a line break between adjacent tags.
+   */
   private static String normalized(String html) {
     return html.strip().replaceAll("\\s+", " ").replaceAll("> ?<", ">\n<") + "\n";
   }
 
-  /** Two columns, then a gap, then the present. */
+  /**
+   * The heat map has two adjacent columns, then a gap, and then the current column.
+   */
   @Test
-  void shouldDrawCellsGapsLimitsAndTimes() {
+  void drawsCellsGapsLimitsAndTimeLabels() {
     HeatmapRecorder recorder = new HeatmapRecorder("/var/lib/etcd", HeatmapRecorder.FINE);
     for (int minute = 0; minute < 10; minute++) {
       recorder.add(NOON.plusSeconds(60L * minute).toEpochMilli(), 40 * MILLI);
@@ -115,7 +119,7 @@ class HeatmapPictureTest {
   }
 
   @Test
-  void shouldColourAsLateOnlyWhatSurelyWas() {
+  void marksCellAsLateOnlyIfWholeBucketExceedsHeartbeatInterval() {
     double[] bounds = {0.064, 0.128, 0.256, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, HeatmapRecorder.FINE);
 
@@ -129,13 +133,13 @@ class HeatmapPictureTest {
   }
 
   @Test
-  void shouldStaySmall() {
+  void keepsRenderedHtmlSmall() {
     assertThat(rendered(Heatmaps.day())).hasSizeBetween(5_000, 25_000);
     assertThat(rendered(Heatmaps.hostile())).hasSizeLessThan(100_000);
   }
 
   @Test
-  void shouldListTheFindingsByMemberAndCause() {
+  void listsFindingsByMemberAndCause() {
     assertThat(rendered(Heatmaps.day()))
         .contains(
             "<bdi>m1</bdi>: disk stalls</span> at 13:31, 14:31, 15:31, 16:31 and 10 more times")
@@ -143,7 +147,7 @@ class HeatmapPictureTest {
   }
 
   @Test
-  void shouldShowNoPictureBeforeTheFirstFdatasync() {
+  void showsNoChartBeforeFirstFdatasync() {
     assertThat(normalized(rendered(Heatmaps.empty())))
         .isEqualTo(
             """

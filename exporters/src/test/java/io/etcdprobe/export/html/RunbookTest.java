@@ -19,19 +19,19 @@ class RunbookTest {
   }
 
   @Test
-  void hasEveryStepToRecoverFromNospace() {
+  void listsAllStepsToRecoverFromNospaceAlarm() {
     assertThat(entry("alarm"))
         .containsSubsequence(
             "database space exceeded", "etcdctl compact", "defrag", "etcdctl alarm disarm");
   }
 
   @Test
-  void hasATargetForEachLink() {
+  void hasNoBrokenInternalLinks() {
     Pattern.compile("href=\"#([^\"]+)\"")
         .matcher(PAGE)
         .results()
         .forEach(link -> assertThat(entry(link.group(1))).isNotEmpty());
-    // The status page links to these two.
+    // The status page links to these two entries.
     assertThat(entry("etcdprobeblind") + entry("etcdprobeprotectionsuspended")).isNotEmpty();
   }
 

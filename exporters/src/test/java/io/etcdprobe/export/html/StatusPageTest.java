@@ -44,7 +44,7 @@ class StatusPageTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldBeWellFormedAndHoldNothingThatWasNotMeant(SidecarReport report) throws Exception {
+  void rendersWellFormedHtmlWithoutInjectedMarkup(SidecarReport report) throws Exception {
     Document page = parsed(render(report));
 
     assertThat(names(page))
@@ -74,7 +74,7 @@ class StatusPageTest {
   }
 
   @Test
-  void shouldShowHostileNamesAsTheyAre() throws Exception {
+  void showsMaliciousMemberNameAsPlainText() throws Exception {
     String name = "</style><script>alert(1)</script>";
 
     Document page = parsed(render(SidecarReports.named(name)));
@@ -84,13 +84,13 @@ class StatusPageTest {
   }
 
   @Test
-  void shouldSayThatNothingWasJudgedYet() {
+  void showsWaitingMessageBeforeFirstReport() {
     assertThat(render(null))
         .contains("<title>UNKNOWN: Waiting for the first report", "data-refresh");
   }
 
   @Test
-  void shouldSayThatAJudgementIsOld() {
+  void warnsWhenReportIsStale() {
     String fresh = render(SidecarReports.healthy(), 2);
     String stale = render(SidecarReports.healthy(), 75);
 
@@ -99,7 +99,7 @@ class StatusPageTest {
   }
 
   @Test
-  void startsWithTheMemberAndTheReason() throws Exception {
+  void showsMemberAndCauseInTitleAndHeadline() throws Exception {
     Document page = parsed(render(SidecarReports.critical()));
 
     assertThat(page.getElementsByTagName("title").item(0).getTextContent())
@@ -109,7 +109,7 @@ class StatusPageTest {
   }
 
   @Test
-  void chartsEachMemberAndShowsNoMetricNames() {
+  void drawsLinePerMemberAndHidesRawMetricNames() {
     assertThat(render(SidecarReports.critical()))
         .contains("Write latency", "Slowest fsync", "2m ago", "series member2", "failed member2")
         .containsPattern("m2 up to 1.4[0-9]s")
@@ -117,7 +117,7 @@ class StatusPageTest {
   }
 
   @Test
-  void showsProtectionWithItsLatestDecision() throws Exception {
+  void showsProtectionStateAndLatestDecision() throws Exception {
     String name = "<script>alert(1)</script>";
 
     assertThat(protectionLine(WatchReports.protection(List.of(name))))
@@ -143,7 +143,7 @@ class StatusPageTest {
   }
 
   @Test
-  void showsCommandsAsCode() {
+  void rendersCommandsInAdviceAsCode() {
     assertThat(Span.ofAdvice("Check why: `journalctl -u etcd`. Then drop `--force`."))
         .extracting(span -> span.kind() + ":" + span.text())
         .containsExactly(
@@ -155,7 +155,7 @@ class StatusPageTest {
   }
 
   @Test
-  void shouldAllowOnlyItsOwnStyle() {
+  void policyAllowsOnlyThePagesOwnStyleSheet() {
     assertThat(StatusPage.CONTENT_SECURITY_POLICY)
         .startsWith("default-src 'none'; style-src 'sha256-")
         .doesNotContain("unsafe", "*", "http");
@@ -193,7 +193,9 @@ class StatusPageTest {
         .render();
   }
 
-  /** Parses the page as XML, which is stricter. The few elements without an end get one first. */
+  /**
+   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made self-closing first.
+   */
   private static Document parsed(String page) throws Exception {
     String closed =
         page.replace(StatusPage.SCRIPT, "").replaceAll("<(meta|link)( [^>]*)>", "<$1$2/>");

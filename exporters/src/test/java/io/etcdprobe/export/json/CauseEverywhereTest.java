@@ -34,32 +34,38 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each cause that a watch finds is in every output, the documents and the lab. */
+/**
+ * Verifies that every cause that {@code watch} can report is covered by all output formats, the documentation and the lab.
+ */
 class CauseEverywhereTest {
 
-  /** Causes that no scenario produces, with the reason. */
+  /**
+   * The causes that no lab scenario produces. Each entry has a comment that explains why.
+   */
   private static final Set<Cause> NOT_PLAYED =
       Set.of(
-          // Needs --unsafe-no-fsync; the scenario is not written yet.
+          // Needs --unsafe-no-fsync. The scenario has not been written yet.
           Cause.NOT_DURABLE,
-          // Needs a database of more than 200 MB of which half is free; not written yet.
+          // Needs a database of over 200 MB that is half free space. The scenario has not been
+          // written yet.
           Cause.FRAGMENTATION,
-          // Every scenario on an old version has it, as a notice only.
+          // Every scenario on an old etcd version reports this cause, but only with severity info.
           Cause.VERSION_DEFECT,
-          // The lab's watch is told where the metrics are, so it sees the disks.
+          // The lab gives watch the metrics endpoints, so watch sees disk latency and reports disk
+          // causes instead.
           Cause.SLOW_REQUESTS,
-          // Needs members with addresses of their own; PeersIT plays it.
+          // Needs members with separate IP addresses. PeersIT covers this cause.
           Cause.NETWORK_MTU,
-          // StopTruthIT cuts single links.
+          // StopTruthIT covers this cause by blocking individual links.
           Cause.PEER_LINK_DOWN,
-          // Needs a member with a clock of its own.
+          // Needs a member with its own clock.
           Cause.CLOCK);
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   @ParameterizedTest
   @MethodSource("watched")
-  void shouldFitTheSchemaOfEveryDocument(Cause cause) throws IOException {
+  void everyCauseIsValidInAllJsonSchemas(Cause cause) throws IOException {
     for (Severity severity : Severity.values()) {
       SidecarReport report = reported(cause, severity);
 
@@ -82,7 +88,7 @@ class CauseEverywhereTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"disk-sloww", "", "DISK_SLOW"})
-  void shouldNotFitASchemaByAnotherName(String key) throws IOException {
+  void schemaRejectsUnknownCause(String key) throws IOException {
     JsonNode line =
         MAPPER.readTree(DocumentType.WATCH.line(reported(Cause.CLOCK, Severity.INFO).watch()));
     ((ObjectNode) line.at("/findings/0")).put("cause", key);
@@ -92,7 +98,7 @@ class CauseEverywhereTest {
 
   @ParameterizedTest
   @MethodSource("watched")
-  void shouldBeShownToPeople(Cause cause) {
+  void everyCauseAppearsInTextAndHtmlOutput(Cause cause) {
     SidecarReport report = reported(cause, Severity.WARNING);
     StringBuilder text = new StringBuilder();
 
@@ -111,7 +117,7 @@ class CauseEverywhereTest {
   }
 
   @Test
-  void shouldBeAskedForByAScenarioOfTheLab() throws IOException {
+  void everyCauseIsCoveredByLabScenarioOrExplicitlyExempt() throws IOException {
     Set<String> played = new HashSet<>();
     try (Stream<Path> scenarios = Files.list(Path.of("../examples/lab/scenarios"))) {
       for (Path scenario : scenarios.toList()) {
@@ -121,7 +127,7 @@ class CauseEverywhereTest {
       }
     }
 
-    // A trace that was recorded by hand counts too.
+    // Manually recorded traces also count as coverage.
     try (Stream<Path> traces = Files.list(Path.of("../examples/lab/traces"))) {
       for (Path truth : traces.filter(file -> file.toString().endsWith(".txt")).toList()) {
         Files.readAllLines(truth).stream()

@@ -24,12 +24,12 @@ class CompareJsonTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   @Test
-  void shouldHaveASchemaThatNoticesEveryMissingAndEveryUnknownKey() throws IOException {
+  void schemaRejectsMissingAndUnknownKeys() throws IOException {
     Schemas.assertStrict("compare-v1", json(Comparisons.three()));
   }
 
   @Test
-  void shouldNameEveryFigureInItsSchema() {
+  void schemaListsEveryComparedQuantity() {
     JsonNode schema = Schemas.of("compare-v1").getSchemaNode();
 
     assertThat(
@@ -41,7 +41,7 @@ class CompareJsonTest {
   }
 
   @Test
-  void shouldTellWhatDecidedAndByHowMuch() throws IOException {
+  void reportsDecidingCriterionAndLatencyRatio() throws IOException {
     JsonNode comparison = json(Comparisons.stalling());
     JsonNode pair = comparison.at("/pairs/0");
 
@@ -53,15 +53,18 @@ class CompareJsonTest {
     assertThat(pair.at("/differences/3/ratio/estimate").asDouble()).isBetween(159.0, 161.0);
   }
 
-  /** Whatever a result says, it is refused, or compared within the schema. */
+  /**
+   * Each mutated result must either be rejected or produce a comparison that matches the schema.
+   */
   @Test
-  void shouldCompareAnyResultThatCanBeRead() throws Exception {
+  void rejectsMutatedResultOrProducesValidComparison() throws Exception {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     DocumentType.DISK.write(Reports.stalling(), written);
     List<byte[]> documents = Mutations.of(written.toByteArray());
     JsonSchema schema = Schemas.of("compare-v1");
     int compared = 0;
-    // Each value is tried in other places than the last one: there are twelve of them.
+    // There are twelve replacement values, so a step of five tries different values in different
+    // positions.
     for (int i = 0; i < documents.size(); i += 5) {
       try {
         DiskReport strange = DocumentType.DISK.read(ResultObject.parse(documents.get(i)));

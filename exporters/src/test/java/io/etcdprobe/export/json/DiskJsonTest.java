@@ -31,17 +31,17 @@ class DiskJsonTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldKeepToItsSchemaWhateverIsReported(DiskReport report) throws IOException {
+  void everyReportMatchesSchema(DiskReport report) throws IOException {
     assertThat(Schemas.of("disk-v1").validate(json(report))).isEmpty();
   }
 
   @Test
-  void shouldHaveASchemaThatNoticesEveryMissingAndEveryUnknownKey() throws IOException {
+  void schemaRejectsMissingAndUnknownKeys() throws IOException {
     Schemas.assertStrict("disk-v1", json(Reports.stalling()));
   }
 
   @Test
-  void shouldGiveLatenciesInNanosecondsWithTheWholeHistogram() throws Exception {
+  void writesLatenciesInNanosecondsWithFullHistogram() throws Exception {
     JsonNode fsync = json(Reports.healthy()).at("/latency/wal_fsync");
 
     assertThat(fsync.get("count").asLong()).isEqualTo(9000);
@@ -56,7 +56,7 @@ class DiskJsonTest {
   }
 
   @Test
-  void shouldSayNullWhereNothingIsKnown() throws IOException {
+  void writesNullForUnknownValues() throws IOException {
     JsonNode document = json(Reports.empty());
 
     assertThat(document.at("/latency/wal_fsync/p99_ci95/1").isNull()).isTrue();
@@ -67,7 +67,7 @@ class DiskJsonTest {
   }
 
   @Test
-  void shouldNameTheStatusOfAFailingDiskAndItsReasons() throws IOException {
+  void writesStatusAndReasonsForFailingDisk() throws IOException {
     JsonNode verdict = json(Reports.stalling()).get("verdict");
 
     assertThat(verdict.get("status").asText()).isEqualTo("critical");
@@ -76,7 +76,7 @@ class DiskJsonTest {
   }
 
   @Test
-  void shouldKnowEveryPatternInItsSchema() throws IOException {
+  void schemaListsEveryWritePattern() throws IOException {
     List<String> listed = new ArrayList<>();
     MAPPER
         .readTree(Schemas.text("disk-v1"))

@@ -28,7 +28,7 @@ class DiskReaderTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldLoseNothingOfWhatWasWritten(DiskReport report) throws Exception {
+  void roundTripsReportWithoutLosingData(DiskReport report) throws Exception {
     byte[] written = written(report);
 
     DiskReport read = DocumentType.DISK.read(ResultObject.parse(written));
@@ -38,7 +38,7 @@ class DiskReaderTest {
   }
 
   @Test
-  void shouldReadAResultWithoutTheKeysThatCameLater() throws Exception {
+  void readsOlderResultThatLacksNewerKeys() throws Exception {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode old = (ObjectNode) mapper.readTree(written(Reports.stalling()));
     old.remove("timeline");
@@ -54,7 +54,7 @@ class DiskReaderTest {
   }
 
   @Test
-  void ignoresAPhaseOfALaterVersion() throws Exception {
+  void ignoresUnknownPhaseFromNewerVersion() throws Exception {
     ObjectMapper mapper = new ObjectMapper();
     byte[] written = written(Reports.stalling());
     ObjectNode later = (ObjectNode) mapper.readTree(written);
@@ -82,7 +82,7 @@ class DiskReaderTest {
         "\"end_ns\" : [|\"end_ns\" : [ 9e18,|timeline.end_ns[0] has the wrong type",
         "\"histogram\" : \"H|\"histogram\" : \"X|a histogram is damaged"
       })
-  void shouldSayWhatIsWrongWithAResult(String part, String other, String complaint)
+  void describesProblemInInvalidResult(String part, String other, String complaint)
       throws Exception {
     String written = new String(written(Reports.stalling()), StandardCharsets.UTF_8);
     assertThat(written).contains(part);
@@ -95,7 +95,7 @@ class DiskReaderTest {
   }
 
   @Test
-  void shouldReadOrRefuseAnyValueInAnyPlace() throws Exception {
+  void readsOrCleanlyRejectsEveryMutatedResult() throws Exception {
     int refused = 0;
     List<byte[]> documents = Mutations.of(written(Reports.stalling()));
     for (byte[] document : documents) {
@@ -105,7 +105,7 @@ class DiskReaderTest {
   }
 
   @Test
-  void shouldRefuseDamagedResultsWithAReasonAndNothingElse() throws Exception {
+  void rejectsCorruptedResultsOnlyWithResultException() throws Exception {
     byte[] written = written(Reports.stalling());
     SplittableRandom random = new SplittableRandom(7);
     int refused = 0;
@@ -123,7 +123,7 @@ class DiskReaderTest {
   }
 
   @Test
-  void shouldSayOfEachCutFileThatItWasCut() throws Exception {
+  void reportsTruncationAtEveryCutPosition() throws Exception {
     byte[] written = written(Reports.empty());
     for (int length = 1; length < written.length - 1; length++) {
       byte[] cut = Arrays.copyOf(written, length);

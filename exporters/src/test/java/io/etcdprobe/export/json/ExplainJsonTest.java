@@ -20,7 +20,7 @@ class ExplainJsonTest {
   }
 
   @Test
-  void shouldKeepToItsSchema() throws IOException {
+  void everyExplanationMatchesSchema() throws IOException {
     Schemas.assertStrict("explain-v1", json(Explanations.stalledLeader()));
     for (Explanation other :
         List.of(Explanations.open(), Explanations.quiet(), Explanations.hostile())) {
@@ -29,7 +29,7 @@ class ExplainJsonTest {
   }
 
   @Test
-  void shouldSayWhoCausedItAndWhereThatStands() throws IOException {
+  void writesCulpritWithSourceOfEvidence() throws IOException {
     JsonNode incident = json(Explanations.stalledLeader()).at("/incidents/0");
 
     assertThat(incident.at("/culprit/member").asText()).isEqualTo("m1");
@@ -44,7 +44,7 @@ class ExplainJsonTest {
   }
 
   @Test
-  void shouldHaveWhatSlowRequestsRead() throws IOException {
+  void includesKeysAndSizesOfSlowRequests() throws IOException {
     assertThat(json(Explanations.overloaded()).at("/incidents/0/culprit/evidence/0/requests"))
         .hasToString(
             "[{\"access\":\"list\",\"keys\":\"pods/*\",\"user\":null,\"count\":62,\"sized\":62,"
@@ -52,7 +52,7 @@ class ExplainJsonTest {
   }
 
   @Test
-  void shouldNameNobodyWhereNobodyIsKnown() throws IOException {
+  void writesNoCulpritWhenCauseIsUnknown() throws IOException {
     JsonNode document = json(Explanations.open());
 
     assertThat(document.at("/status").asText()).isEqualTo("open");
@@ -62,7 +62,7 @@ class ExplainJsonTest {
   }
 
   @Test
-  void shouldReadWhatItWrote() throws Exception {
+  void roundTripsExplanation() throws Exception {
     for (Explanation written :
         List.of(
             Explanations.stalledLeader(),

@@ -25,7 +25,7 @@ class FindingEventTest {
   private @Nullable WatchReport before;
 
   @Test
-  void shouldTellHowAFindingBeganGrewEasedAndEnded() throws IOException {
+  void emitsEventsWhenFindingStartsChangesSeverityAndEnds() throws IOException {
     assertThat(kinds(at(0, Severity.WARNING))).containsExactly("began warning");
     assertThat(kinds(at(1, Severity.WARNING))).as("nothing changed").isEmpty();
     assertThat(kinds(at(2, Severity.CRITICAL))).containsExactly("worse critical");
@@ -59,7 +59,7 @@ class FindingEventTest {
   }
 
   @Test
-  void shouldSayWhatItWasBeforeAndHowLongItHasBeen() throws IOException {
+  void includesPreviousSeverityAndDuration() throws IOException {
     written(at(0, Severity.WARNING));
 
     JsonNode worse = written(at(2, Severity.CRITICAL)).getFirst();
@@ -73,13 +73,13 @@ class FindingEventTest {
   }
 
   @Test
-  void shouldCountTheWorseOfTwoThatAreTheSame() throws IOException {
+  void usesHighestSeverityOfDuplicateFindings() throws IOException {
     assertThat(kinds(at(0, Severity.INFO, Severity.CRITICAL, Severity.WARNING)))
         .containsExactly("began critical");
   }
 
   @Test
-  void shouldKeepToItsSchemaOneLineEachWhateverMembersAreCalled() throws IOException {
+  void eventsMatchSchemaEvenWithMaliciousMemberNames() throws IOException {
     List<JsonNode> lines = new ArrayList<>(written(WatchReports.hostile()));
     lines.addAll(written(WatchReports.troubled()));
 

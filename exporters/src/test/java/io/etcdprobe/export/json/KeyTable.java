@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The table of a schema's first keys, in Markdown: what each means, and what it holds. */
+/**
+ * Generates a Markdown table of a schema's top-level keys, with the description and nested keys of each.
+ */
 final class KeyTable {
 
   private final Map<?, ?> schema;
@@ -13,7 +15,9 @@ final class KeyTable {
     this.schema = schema;
   }
 
-  /** Returns the table, with a line feed after each row. */
+  /**
+   * Returns the table, with a newline after each row.
+   */
   static String of(Map<String, Object> schema) {
     KeyTable table = new KeyTable(schema);
     StringBuilder text = new StringBuilder("| key | what |\n|---|---|\n");
@@ -31,7 +35,9 @@ final class KeyTable {
     return schema.get("items") instanceof Map;
   }
 
-  /** The members of an object, or of the objects in an array, as the end of a sentence. */
+  /**
+   * Lists the keys of an object, or of the objects in an array, as text to append to a description.
+   */
   private String parts(Map<?, ?> schema) {
     Map<String, Map<?, ?>> members = members(resolved(schema));
     if (members.isEmpty()) {
@@ -52,7 +58,9 @@ final class KeyTable {
         .collect(Collectors.joining(", "));
   }
 
-  /** The object that a schema is about: by reference, or null, or an item of an array. */
+  /**
+   * Returns the underlying object schema by resolving array items, nullable unions and references.
+   */
   private Map<?, ?> resolved(Map<?, ?> part) {
     if (part.get("items") instanceof Map<?, ?> item) {
       return resolved(item);

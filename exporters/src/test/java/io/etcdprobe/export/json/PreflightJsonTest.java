@@ -30,17 +30,17 @@ class PreflightJsonTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldKeepToItsSchemaWhateverIsReported(PreflightReport report) throws IOException {
+  void everyReportMatchesSchema(PreflightReport report) throws IOException {
     assertThat(Schemas.of("preflight-v1").validate(json(report))).isEmpty();
   }
 
   @Test
-  void shouldHaveASchemaThatNoticesEveryMissingAndEveryUnknownKey() throws IOException {
+  void schemaRejectsMissingAndUnknownKeys() throws IOException {
     Schemas.assertStrict("preflight-v1", json(Preflights.overlay()));
   }
 
   @Test
-  void shouldNameEveryCheckInItsSchema() {
+  void schemaListsEveryCheck() {
     JsonNode names =
         Schemas.of("preflight-v1")
             .getSchemaNode()
@@ -53,7 +53,7 @@ class PreflightJsonTest {
   }
 
   @Test
-  void shouldTellDirectionAndSizeOfAHole() throws IOException {
+  void writesDirectionAndPathMtuOfBlackHole() throws IOException {
     JsonNode pair = json(Preflights.holed()).at("/pairs/0");
 
     assertThat(pair.at("/from").asText()).isEqualTo("a");

@@ -25,18 +25,26 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** What the Javadoc of a record says of it and of its components. */
+/**
+ * Extracts the descriptions of a record and its components from the Javadoc in its source file.
+ */
 final class RecordDocs {
 
-  /** The sentences of a class: its own at "", and those of its parameters. */
+  /**
+   * The descriptions by class name and then by component name. A class's own description has the key "".
+   */
   private final Map<String, Map<String, String>> known = new HashMap<>();
 
-  /** The sentence about a class. */
+  /**
+   * Returns the description of a class.
+   */
   String of(Class<?> type) {
     return of(type, "");
   }
 
-  /** The sentence about a component of a record. */
+  /**
+   * Returns the description of a record component.
+   */
   String of(Class<?> type, String component) {
     String name = type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
     String whole = type.getPackageName() + "." + name;
@@ -100,7 +108,9 @@ final class RecordDocs {
       return null;
     }
 
-    /** A method without parameters may be a read-only JSON property. */
+    /**
+     * Collects the Javadoc of methods without parameters, because they may be read-only JSON properties.
+     */
     @Override
     public Void visitMethod(MethodTree method, Void nothing) {
       DocCommentTree comment = trees.getDocCommentTree(getCurrentPath());

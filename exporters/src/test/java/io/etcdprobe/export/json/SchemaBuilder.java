@@ -28,9 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates the strict JSON Schema (2020-12) of a record from the properties that Jackson writes.
- * The Javadoc of a component is its description and gives its range: {@code 0 to 1}, {@code 1 or
- * more} or {@code negative}. Other numbers are 0 or more.
+ * Generates a strict JSON Schema (2020-12) for a record from the properties that Jackson writes. The Javadoc of each component becomes its description. The phrases {@code 0 to 1}, {@code 1 or more} and {@code negative} in that Javadoc set the allowed range. All other numbers must be 0 or more.
  */
 final class SchemaBuilder {
 
@@ -38,7 +36,9 @@ final class SchemaBuilder {
 
   private final RecordDocs docs = new RecordDocs();
 
-  /** How often a class is needed. What is needed more than once has a definition of its own. */
+  /**
+   * The number of times that each class is used. A class that is used more than once gets a shared definition.
+   */
   private final Map<Class<?>, Integer> uses = new HashMap<>();
 
   private final Map<String, Object> definitions = new TreeMap<>();
@@ -71,7 +71,9 @@ final class SchemaBuilder {
     return Json.mapper().getSerializationConfig().introspect(type);
   }
 
-  /** Returns the type that Jackson writes in place of this one. */
+  /**
+   * Returns the type that Jackson actually serializes for the given declared type.
+   */
   private static JavaType written(JavaType type) {
     if (type.hasRawClass(Optional.class)) {
       return written(type.containedType(0));
@@ -120,7 +122,9 @@ final class SchemaBuilder {
     return described;
   }
 
-  /** An object that has these members and no others. */
+  /**
+   * Returns the schema of an object that must have exactly the given properties.
+   */
   private static Map<String, Object> object(Map<String, Object> members) {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", "object");
@@ -198,7 +202,9 @@ final class SchemaBuilder {
     return object(members);
   }
 
-  /** A definition, if more than one place needs it. */
+  /**
+   * Returns a reference to a shared definition if the type is used more than once, and otherwise its inline schema.
+   */
   private Map<String, Object> shared(
       Class<?> type, boolean nullable, Supplier<Map<String, Object>> schema) {
     if (uses.getOrDefault(type, 0) < 2) {

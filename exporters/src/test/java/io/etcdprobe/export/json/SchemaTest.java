@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Schemas and the tables of keys are made of the records. A difference changes the contract with
- * those who read our results.
+ * Verifies that the JSON schemas and the documented key tables match the records from which they are generated. Any difference changes the contract with consumers of the JSON output.
  */
 class SchemaTest {
 
@@ -25,7 +24,7 @@ class SchemaTest {
 
   @ParameterizedTest
   @MethodSource("documents")
-  void shouldHaveTheSchemaOfItsRecord(DocumentType<?> document) throws IOException {
+  void schemaFileMatchesRecord(DocumentType<?> document) throws IOException {
     DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
     printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
     String schema = new ObjectMapper().writer(printer).writeValueAsString(schema(document)) + "\n";
@@ -35,7 +34,7 @@ class SchemaTest {
 
   @ParameterizedTest
   @MethodSource("documents")
-  void shouldHaveItsKeysInTheDocumentation(DocumentType<?> document) throws IOException {
+  void documentedKeysMatchRecord(DocumentType<?> document) throws IOException {
     Generated.assertPart(
         Path.of("../docs/reference/json.md"),
         "keys of " + name(document) + ", made by SchemaTest",
@@ -46,7 +45,9 @@ class SchemaTest {
     return SchemaBuilder.of(document.schema(), document.type());
   }
 
-  /** Such as {@code disk-v1}. */
+  /**
+   * Returns the base name of the document's schema file, such as {@code disk-v1}.
+   */
   private static String name(DocumentType<?> document) {
     return document.schema().replaceFirst("[^/]*/", "").replace('/', '-');
   }

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The schemas as a user's validator finds them. */
+/**
+ * Loads the published JSON schemas into a standard validator, as a user would.
+ */
 public final class Schemas {
 
   private static final JsonSchemaFactory FACTORY =
@@ -28,8 +30,7 @@ public final class Schemas {
   }
 
   /**
-   * Asserts that a schema accepts a document, and refuses it without any of its keys and with any
-   * further key.
+   * Asserts that a schema accepts a document, but rejects it when any key is removed or an unknown key is added.
    */
   static void assertStrict(String name, JsonNode document) {
     JsonSchema schema = of(name);

@@ -34,13 +34,13 @@ class SidecarJsonTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldKeepToItsSchemasWhateverIsReported(SidecarReport report) throws IOException {
+  void everyReportMatchesSchemas(SidecarReport report) throws IOException {
     assertThat(Schemas.of("sidecar-v1").validate(status(report))).isEmpty();
     assertThat(Schemas.of("findings-v1").validate(findings(report))).isEmpty();
   }
 
   @Test
-  void shouldTellEverything() throws IOException {
+  void writesAllSectionsOfStatus() throws IOException {
     JsonNode status = status(SidecarReports.critical());
 
     assertThat(status.get("schema").asText()).isEqualTo("etcd-probe/sidecar/v1");
@@ -59,7 +59,7 @@ class SidecarJsonTest {
   }
 
   @Test
-  void shouldSayNullWhereNothingIsKnown() throws IOException {
+  void writesNullForUnknownValues() throws IOException {
     JsonNode status = status(SidecarReports.blind());
 
     for (String path : List.of("/member", "/probe", "/host", "/cluster/leader")) {
@@ -69,7 +69,7 @@ class SidecarJsonTest {
   }
 
   @Test
-  void shouldKnowEveryStateOfTheProbeInItsSchema() throws IOException {
+  void schemaAcceptsEveryProbeState() throws IOException {
     for (ProbeState state : ProbeState.values()) {
       SidecarReport report =
           SidecarReports.sidecar(
@@ -82,7 +82,7 @@ class SidecarJsonTest {
   }
 
   @Test
-  void shouldTellOnlyTheFindingsWhereTheyAreAskedFor() throws IOException {
+  void findingsDocumentContainsOnlyStatusAndFindings() throws IOException {
     JsonNode document = findings(SidecarReports.critical());
 
     assertThat(document.properties())

@@ -41,12 +41,12 @@ class WatchJsonTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldKeepToItsSchemaWhateverIsReported(WatchReport report) throws IOException {
+  void everyReportMatchesSchema(WatchReport report) throws IOException {
     assertThat(Schemas.of("watch-v1").validate(json(report))).isEmpty();
   }
 
   @Test
-  void shouldTellHowAMembersTimingIsKnown() throws IOException {
+  void writesMemberTimingWithItsOrigin() throws IOException {
     JsonNode member = json(WatchReports.healthy()).at("/members/0/timing");
 
     assertThat(member.get("origin").asText()).isEqualTo("configured");
@@ -55,7 +55,7 @@ class WatchJsonTest {
   }
 
   @Property(tries = 300)
-  void shouldBeOneLineOfValidJsonWhateverNamesAndFiguresAre(
+  void writesOneLineOfValidJsonForAnyNameAndValue(
       @ForAll String name, @ForAll double figure) throws IOException {
     Finding finding =
         new Finding(
@@ -81,7 +81,7 @@ class WatchJsonTest {
   }
 
   @Test
-  void shouldHaveASchemaThatNoticesEveryMissingAndEveryUnknownKey() throws IOException {
+  void schemaRejectsMissingAndUnknownKeys() throws IOException {
     JsonNode document = json(WatchReports.troubled());
     JsonSchema schema = Schemas.of("watch-v1");
     List<ObjectNode> objects = new ArrayList<>();
@@ -104,7 +104,7 @@ class WatchJsonTest {
   }
 
   @Test
-  void shouldNameTheMemberAndTheCauseWithItsFigures() throws IOException {
+  void writesMemberCauseAndEvidenceOfFinding() throws IOException {
     JsonNode document = json(WatchReports.troubled());
 
     assertThat(document.get("schema").asText()).isEqualTo("etcd-probe/watch/v1");
@@ -124,7 +124,7 @@ class WatchJsonTest {
   }
 
   @Test
-  void shouldSayNullWhereNothingIsKnown() throws IOException {
+  void writesNullForUnknownValues() throws IOException {
     JsonNode blind = json(WatchReports.blind());
 
     for (String path :
@@ -146,7 +146,9 @@ class WatchJsonTest {
     assertThat(hostile.at("/findings/0/evidence/large/value").asDouble()).isEqualTo(1e300);
   }
 
-  /** Collects every object except those whose keys are names. */
+  /**
+   * Collects all JSON objects except maps with dynamic keys, such as {@code latency}.
+   */
   private static void collect(JsonNode node, List<ObjectNode> objects) {
     if (node instanceof ObjectNode object) {
       objects.add(object);

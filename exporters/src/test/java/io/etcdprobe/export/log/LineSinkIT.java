@@ -14,14 +14,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sink on real pipes. */
+/**
+ * Tests the line sink with real pipes.
+ */
 class LineSinkIT {
 
   @TempDir Path scratch;
   private final List<String> said = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldRefuseALinkADirectoryAndAPipe() throws Exception {
+  void rejectsSymlinkDirectoryPipeAndMissingParent() throws Exception {
     Path link = Files.createSymbolicLink(scratch.resolve("link"), scratch.resolve("target"));
     Path pipe = scratch.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
@@ -35,7 +37,7 @@ class LineSinkIT {
   }
 
   @Test
-  void shouldCountWhatABlockedPipeDoesNotTakeAndHoldUpNobody() throws Exception {
+  void dropsAndCountsLinesWithoutBlockingWhenPipeIsFull() throws Exception {
     Process cat = new ProcessBuilder("sleep", "60").start();
     try (FileOutputStream pipe = new FileOutputStream("/proc/" + cat.pid() + "/fd/0")) {
       FileDescriptor stuck = pipe.getFD();

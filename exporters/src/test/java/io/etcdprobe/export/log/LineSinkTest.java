@@ -18,7 +18,7 @@ class LineSinkTest {
   private final List<String> said = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldAppendAndGoOnInANewFileAfterTheOldOneWasMoved() throws Exception {
+  void appendsAndContinuesInNewFileAfterRotation() throws Exception {
     Path file = scratch.resolve("events");
     Files.writeString(file, "before\n");
     try (LineSink sink = LineSink.append("events", file, said::add)) {
@@ -39,7 +39,7 @@ class LineSinkTest {
   }
 
   @Test
-  void startsANewLineAfterALineThatAnotherProcessLeftUnfinished() throws Exception {
+  void startsNewLineWhenFileEndsWithPartialLine() throws Exception {
     Path file = Files.writeString(scratch.resolve("record"), "whole\nto");
     try (LineSink sink = LineSink.append("record", file, said::add)) {
       sink.offer("one");
@@ -55,9 +55,11 @@ class LineSinkTest {
     }
   }
 
-  /** On a volume that is mounted later. */
+  /**
+   * The directory may be on a volume that is mounted later.
+   */
   @Test
-  void shouldWriteAsSoonAsTheDirectoryIsThere() throws Exception {
+  void startsWritingOnceDirectoryExists() throws Exception {
     Path file = scratch.resolve("later/events");
     try (LineSink sink = LineSink.appendLater("events", file, said::add)) {
       assertThat(said).singleElement().asString().endsWith(file.getParent() + " does not exist");
@@ -73,7 +75,7 @@ class LineSinkTest {
   }
 
   @Test
-  void shouldHaveNoThreadWhileThereIsNothingToWrite() throws Exception {
+  void stopsWriterThreadWhenIdle() throws Exception {
     Path file = scratch.resolve("events.jsonl");
     try (LineSink sink = LineSink.append("seldom-written", file, said::add)) {
       for (String line : List.of("one", "two")) {
@@ -95,7 +97,7 @@ class LineSinkTest {
   }
 
   @Test
-  void shouldSayOnceThatADiskIsFullAndCountEveryLine() throws Exception {
+  void reportsFullDiskOnceAndCountsEveryDroppedLine() throws Exception {
     Path full = Path.of("/dev/full");
     assumeTrue(Files.exists(full), "needs /dev/full");
     try (FileOutputStream device = new FileOutputStream(full.toFile())) {

@@ -29,7 +29,9 @@ class WatchRecordTest {
         .build();
   }
 
-  /** Takes a report each two seconds and returns the lines that were kept. */
+  /**
+   * Submits a report every two seconds and returns the lines that were saved.
+   */
   private List<String> kept(Duration length, Function<Duration, WatchReport> reports)
       throws IOException {
     Path file = scratch.resolve("record.jsonl");
@@ -44,12 +46,12 @@ class WatchRecordTest {
   }
 
   @Test
-  void shouldKeepLittleOfACalmHour() throws IOException {
+  void savesOneReportEveryFiveMinutesWhileHealthy() throws IOException {
     assertThat(kept(Duration.ofHours(1), at -> WatchReports.healthy())).hasSize(12);
   }
 
   @Test
-  void shouldKeepWhatChangesAtOnce() throws IOException {
+  void savesReportImmediatelyWhenStateChanges() throws IOException {
     List<String> lines =
         kept(
             Duration.ofSeconds(40),
@@ -66,7 +68,7 @@ class WatchRecordTest {
   }
 
   @Test
-  void keepsTheReportThatProvesAPlannedMove() throws IOException {
+  void savesReportWhenPlannedLeaderMoveIsCounted() throws IOException {
     WatchReport before = WatchReports.healthy();
     WatchReport proven =
         RecordBuilder.from(before)
@@ -81,7 +83,7 @@ class WatchRecordTest {
   }
 
   @Test
-  void shouldStayWithinTwoMegabytesAMemberOfADayThatChangesAllTheTime() throws IOException {
+  void staysWithinDailyBudgetWhenStateChangesConstantly() throws IOException {
     Path file = scratch.resolve("record.jsonl");
     long days = 3;
     WatchReport healthy = WatchReports.healthy();

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MonitorLineTest {
 
   /**
-   * The Monitoring Plugins' guidelines, "Performance data" and "Threshold and ranges", without what
-   * we never write: labels without quotes, and ranges that begin with a sign.
+   * These patterns follow the sections "Performance data" and "Threshold and ranges" of the Monitoring Plugins guidelines. They omit syntax that etcd-probe never writes, such as unquoted labels and ranges that start with a sign.
    */
   private static final String NUMBER = "-?[0-9]+(?:\\.[0-9]+)?";
 
@@ -68,18 +67,18 @@ class MonitorLineTest {
 
   @ParameterizedTest
   @MethodSource("results")
-  void shouldBeOneLineInTheFormOfPlugins(CheckResult result) {
+  void printsOneLineInMonitoringPluginsFormat(CheckResult result) {
     figures(plugin(result));
   }
 
   @ParameterizedTest
   @MethodSource("results")
-  void shouldFitIntoWhatNodeProblemDetectorKeeps(CheckResult result) {
+  void fitsNodeProblemDetectorLengthLimit(CheckResult result) {
     assertThat(brief(result)).hasSizeLessThanOrEqualTo(80).startsWith(result.status() + ": ");
   }
 
   @Property(tries = 300)
-  void shouldKeepTheFormWhateverNamesAre(@ForAll String name) {
+  void keepsValidFormatForAnyMemberName(@ForAll String name) {
     Finding finding =
         new Finding(name, Cause.CLOCK, Severity.WARNING, WatchReports.NOW, name, List.of(), name);
     WatchReport report =
@@ -93,7 +92,7 @@ class MonitorLineTest {
 
   @ParameterizedTest
   @EnumSource(Cause.class)
-  void shouldBeginWithTheMemberAndTheCause(Cause cause) {
+  void startsWithStatusMemberAndCause(Cause cause) {
     Finding finding =
         new Finding(
             "m1", cause, Severity.CRITICAL, WatchReports.NOW, "so it is", List.of(), "Do that.");
@@ -107,7 +106,7 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldTellTheWorstWithItsAdviceAndNameTheRest() {
+  void reportsWorstFindingWithAdviceAndListsOthers() {
     String line = plugin(CheckResult.of(WatchReports.troubled()));
 
     Finding stalls = WatchReports.stalls();
@@ -126,7 +125,7 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldNotCountTheOthersWhereOneMemberWasAskedFor() {
+  void omitsOtherMembersWhenOneMemberIsSelected() {
     WatchReport healthy = WatchReports.healthy();
     String leader = healthy.cluster().leader();
 
@@ -139,7 +138,7 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldHaveItsFiguresInTheSameOrderWhoeverIsTheRiskiest() {
+  void keepsPerformanceDataOrderRegardlessOfMemberOrder() {
     List<MemberReport> members = List.of(WatchReports.member("m1"), WatchReports.member("m2"));
     WatchReport one = WatchReports.report("m1", members, List.of());
     WatchReport other = WatchReports.report("m1", members.reversed(), List.of());
@@ -148,7 +147,7 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldGiveTheLimitsOfADiskWithItsFigures() {
+  void includesDiskLimitsInPerformanceData() {
     String line = plugin(CheckResult.of(Reports.stalling()));
 
     assertThat(line).startsWith("CRITICAL: disk stalled for 2s").contains(". Next: Replace");
@@ -169,7 +168,7 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldNameTheWorstPath() {
+  void namesWorstNetworkPath() {
     assertThat(plugin(CheckResult.of(Preflights.healthy())))
         .startsWith("OK: all 6 links are good enough for etcd | 'paths'=6;;;0 'rtt_p99'=0.000");
     assertThat(plugin(CheckResult.of(Preflights.holed())))
@@ -180,13 +179,13 @@ class MonitorLineTest {
   }
 
   @Test
-  void shouldSayWhyNothingIsSeen() {
+  void explainsWhyStatusIsUnknown() {
     assertThat(plugin(CheckResult.of(WatchReports.blind())))
         .startsWith("UNKNOWN: https://10.0.0.1:2379 does not respond: 10.0.0.1:2379: certificate");
   }
 
   @Test
-  void shouldGraphNoZeroForWhatIsNotKnown() {
+  void omitsUnknownValuesFromPerformanceData() {
     assertThat(figures(plugin(CheckResult.of(Explanations.stalledLeader()))))
         .containsEntry("elections", "1;;");
     assertThat(figures(plugin(CheckResult.of(Explanations.warningsOnly()))))
@@ -195,7 +194,9 @@ class MonitorLineTest {
     assertThat(figures(plugin(CheckResult.of(WatchReports.blind())))).doesNotContainKey("term");
   }
 
-  /** Checks the line by the guidelines, and returns values and limits by labels. */
+  /**
+   * Validates the line against the Monitoring Plugins guidelines and returns each value with its limits, keyed by label.
+   */
   private static Map<String, String> figures(String line) {
     Matcher whole = LINE.matcher(line);
     assertThat(whole.matches()).as(line).isTrue();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MetricCatalogTest {
 
   @Test
-  void shouldBeInTheDocumentation() throws IOException {
+  void documentationListsEveryMetric() throws IOException {
     StringBuilder table =
         new StringBuilder("| name | type | labels | meaning |\n|---|---|---|---|\n");
     for (MetricCatalog metric : MetricCatalog.values()) {

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Prometheus's own tool reads the page without complaint. */
+/**
+ * Verifies that promtool accepts the exported metrics without warnings.
+ */
 class PromtoolIT {
 
   @TempDir private Path directory;
@@ -39,7 +41,7 @@ class PromtoolIT {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldPassPrometheusOwnCheck(SidecarReport report) throws Exception {
+  void passesPromtoolCheck(SidecarReport report) throws Exception {
     SidecarMetrics metrics = new SidecarMetrics(ElectionTiming.DEFAULT);
     metrics.observe(SidecarReports.sample(20_000, 1_000_000_000, StallOrigin.DISK));
     metrics.update(report);
@@ -48,14 +50,16 @@ class PromtoolIT {
   }
 
   @Test
-  void shouldNotPassWhenDamaged() throws Exception {
+  void promtoolReportsMalformedMetric() throws Exception {
     SidecarMetrics metrics = new SidecarMetrics(ElectionTiming.DEFAULT);
 
     assertThat(check(Scrape.of(metrics).text() + "etcd_probe_things_total 1\n"))
         .contains("etcd_probe_things_total");
   }
 
-  /** What the tool complains about. */
+  /**
+   * Runs {@code promtool check metrics} and returns the problems that it reports.
+   */
   private String check(String page) throws IOException, InterruptedException {
     Path in = Files.write(directory.resolve("page"), page.getBytes(StandardCharsets.UTF_8));
     Path out = directory.resolve("complaints");

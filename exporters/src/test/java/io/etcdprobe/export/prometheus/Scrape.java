@@ -6,7 +6,9 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/** A page of metrics, as Prometheus would read it. */
+/**
+ * Holds the text of one scrape of the metrics, as Prometheus would receive it.
+ */
 final class Scrape {
 
   private final String text;
@@ -31,7 +33,9 @@ final class Scrape {
     return text;
   }
 
-  /** The lines that are series, without the comments. */
+  /**
+   * Returns the series lines, without the comment lines.
+   */
   List<String> series() {
     return text.lines().filter(line -> !line.startsWith("#")).toList();
   }
@@ -40,7 +44,9 @@ final class Scrape {
     return series().stream().anyMatch(line -> line.startsWith(series + " "));
   }
 
-  /** The value of the only series that is written like this. */
+  /**
+   * Returns the value of the series with exactly this name and these labels. Fails if the series is missing or appears twice.
+   */
   double value(String series) {
     return series().stream()
         .filter(line -> line.startsWith(series + " "))

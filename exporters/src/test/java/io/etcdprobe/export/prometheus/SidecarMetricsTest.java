@@ -45,7 +45,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldExportExactlyTheCatalogueWhenEverythingIsKnown() throws IOException {
+  void exportsExactlyTheCatalogMetricsWhenAllValuesAreKnown() throws IOException {
     metrics.observe(SidecarReports.sample(20_000, 400_000, StallOrigin.DISK));
     SidecarReport partly = SidecarReports.partly();
     List<Finding> findings = SidecarReports.named("m1").watch().findings();
@@ -96,7 +96,9 @@ class SidecarMetricsTest {
         .isEqualTo(Stream.concat(withAllLabels, withoutVolume).collect(Collectors.toSet()));
   }
 
-  /** Returns the report of a member whose WAL is on the probe's volume, and its database is not. */
+  /**
+   * Returns a report on a member whose WAL is on the probe's volume and whose database is on another volume.
+   */
   private static SidecarReport withDataVolume(SidecarReport report) {
     HostReading host = SidecarReports.host();
     MemberVolumes volumes =
@@ -123,7 +125,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void exportsProtectionWithAZeroForEachEventAndMember() throws IOException {
+  void exportsProtectionMetricsIncludingZeroValues() throws IOException {
     assertThat(protectionSeries(WatchReports.protection(List.of("m2", "unwatched"))))
         .containsExactlyInAnyOrder(
             "mode{mode=\"dry-run\",} 0.0",
@@ -146,7 +148,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void exportsOnlyTheLatenciesOfTheLatestMove() throws IOException {
+  void exportsWriteLatenciesOfLatestLeaderMoveOnly() throws IOException {
     ProtectionEvent helped = WatchReports.event(ProtectionEvent.Kind.HELPED, "m2", 20 * MILLI);
     ProtectionEvent moved = WatchReports.event(ProtectionEvent.Kind.MOVED, "m2", null);
     ProtectionEvent stayed = WatchReports.event(ProtectionEvent.Kind.NOT_MOVING, "m2", null);
@@ -158,7 +160,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void exportsNoProtectionWhileItIsOff() throws IOException {
+  void omitsProtectionMetricsWhileProtectionIsOff() throws IOException {
     metrics.update(SidecarReports.named("m1"));
     metrics.update(SidecarReports.critical());
 
@@ -173,7 +175,9 @@ class SidecarMetricsTest {
         .toList();
   }
 
-  /** Returns the series of protection without their common prefix. */
+  /**
+   * Returns the protection series with their common name prefix removed.
+   */
   private List<String> protectionSeries(Protection protection) throws IOException {
     String prefix = "etcd_probe_protection_";
     metrics.update(
@@ -186,7 +190,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldHaveEveryLimitOfTheTimingAsABucket() throws IOException {
+  void hasBucketForEveryElectionTimingLimit() throws IOException {
     Scrape scrape = Scrape.of(metrics);
 
     for (String bound : List.of("0.00005", "0.01", "0.1", "0.2", "0.9", "1.9", "10.0", "+Inf")) {
@@ -195,7 +199,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldCountALatencyThatEqualsALimitWithinIt() throws IOException {
+  void countsLatencyEqualToLimitAsWithinLimit() throws IOException {
     metrics.observe(SidecarReports.sample(0, 900 * MILLI, StallOrigin.DISK));
     metrics.observe(SidecarReports.sample(0, 900 * MILLI + 1, StallOrigin.DISK));
     metrics.observe(SidecarReports.sample(5, -5, StallOrigin.DISK));
@@ -214,7 +218,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldCountAStallUnderEveryLimitThatItExceeds() throws IOException {
+  void countsStallUnderEveryLimitItExceeds() throws IOException {
     metrics.observe(SidecarReports.sample(MILLI, 250 * MILLI, StallOrigin.HOST));
 
     Scrape scrape = Scrape.of(metrics);
@@ -227,7 +231,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldBeginAnewWithTheBucketsOfTheMembersOwnTiming() throws IOException {
+  void resetsHistogramsWithNewBucketsWhenTimingChanges() throws IOException {
     metrics.observe(SidecarReports.sample(0, 250 * MILLI, StallOrigin.DISK));
     metrics.update(SidecarReports.healthy());
     assertThat(Scrape.of(metrics).value(FSYNC + "_count")).isEqualTo(1);
@@ -250,7 +254,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldForgetTheLongestWhenItsWindowIsOver() throws IOException {
+  void dropsMaximumLatencyAfterItsWindowExpires() throws IOException {
     String longest = "etcd_probe_disk_service_max_seconds{window=\"%s\",}";
     assertThat(Scrape.of(metrics).has(longest.formatted("1h"))).as("no sample yet").isFalse();
 
@@ -275,7 +279,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldCountASampleThatHangsWithItsTimeSoFar() throws IOException {
+  void includesElapsedTimeOfHangingSampleInMaximum() throws IOException {
     metrics.observe(SidecarReports.sample(MILLI, 4 * MILLI, StallOrigin.DISK));
     metrics.update(SidecarReports.critical());
 
@@ -286,7 +290,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldHaveAZeroForEveryKnownMemberAndCauseAndTheWorstOfWhatWasFound() throws IOException {
+  void exportsWorstSeverityOrZeroForEveryMemberAndCause() throws IOException {
     metrics.update(SidecarReports.critical());
 
     Scrape scrape = Scrape.of(metrics);
@@ -307,7 +311,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldNameWhoUsedTheDiskUntilTheFindingEnds() throws IOException {
+  void exportsContributingProcessUntilFindingEnds() throws IOException {
     metrics.update(SidecarReports.named("m1"));
 
     assertThat(
@@ -322,9 +326,11 @@ class SidecarMetricsTest {
     assertThat(Scrape.of(metrics).text()).doesNotContain("contributor");
   }
 
-  /** The others are not asked: a cluster without a leader would look the same otherwise. */
+  /**
+   * Only m1 is monitored. Without a series for the leader m3, the cluster would appear to have no leader.
+   */
   @Test
-  void shouldNameALeaderThatIsNotWatched() throws IOException {
+  void exportsLeaderThatIsNotMonitored() throws IOException {
     metrics.update(
         SidecarReports.with(
             SidecarReports.healthy(),
@@ -337,7 +343,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldForgetAMemberThatLeft() throws IOException {
+  void removesSeriesOfMemberThatLeftCluster() throws IOException {
     metrics.update(SidecarReports.critical());
     metrics.update(
         SidecarReports.with(
@@ -348,7 +354,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldLeaveOutWhatIsNotKnown() throws IOException {
+  void omitsSeriesWithUnknownValues() throws IOException {
     metrics.update(SidecarReports.blind());
 
     Scrape scrape = Scrape.of(metrics);
@@ -378,7 +384,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldCountOnlySamplesBeforeTheFirstReport() throws IOException {
+  void exportsOnlySampleMetricsBeforeFirstReport() throws IOException {
     metrics.observe(SidecarReports.sample(1, 1, StallOrigin.DISK));
 
     Scrape scrape = Scrape.of(metrics);
@@ -388,7 +394,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldKeepEachSeriesOnceAndOnOneLineWhateverMembersAreCalled() throws IOException {
+  void keepsSeriesUniqueAndOnOneLineForAnyMemberName() throws IOException {
     metrics.update(
         SidecarReports.named(
             "m\"},x=\"1", "a\nb\\", "nul\u0000", "nul\u0001", "same", "same", "\ud83d", "ü"));
@@ -415,7 +421,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldSayOffWithoutFiguresOfTheDisk() throws IOException {
+  void exportsOnlyProbeStateWhenDiskProbeIsOff() throws IOException {
     metrics.update(
         SidecarReports.sidecar(
             "m1", WatchReports.healthy(), DiskProbeReport.off(), SidecarReports.host()));
@@ -427,7 +433,7 @@ class SidecarMetricsTest {
   }
 
   @Test
-  void shouldEndAndTellUnitsInOpenMetrics() throws IOException {
+  void writesUnitsAndEofMarkerInOpenMetricsFormat() throws IOException {
     metrics.update(SidecarReports.healthy());
 
     String page = Scrape.openMetrics(metrics).text();

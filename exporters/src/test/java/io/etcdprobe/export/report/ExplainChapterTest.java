@@ -49,7 +49,7 @@ class ExplainChapterTest {
   }
 
   @Test
-  void shouldBlameNobodyForTheWorstIncidentIfNobodyIsNamedForIt() throws Exception {
+  void blamesNoMemberForWorstIncidentWhenItsCauseIsUnknown() throws Exception {
     Incident worst = with(9, new Suspect("m1", Cause.CPU_STARVED, null, List.of()));
     Incident other = with(1, new Suspect("m2", Cause.DISK_STALL, Confidence.MEDIUM, List.of()));
 
@@ -59,13 +59,13 @@ class ExplainChapterTest {
   }
 
   @Test
-  void shouldNameBothCausesInMarkdown() throws Exception {
+  void listsBothPossibleCausesInMarkdown() throws Exception {
     assertThat(Results.report(Results.of(Explanations.undecided())).markdown().replace("\\", ""))
         .contains("m1: disk stalls or CPU starved (low confidence)");
   }
 
   @Test
-  void shouldNameWhatSlowRequestsRead() throws Exception {
+  void showsKeysReadBySlowRequests() throws Exception {
     Report report = Results.report(Results.of(Explanations.overloaded()));
     String lists = "up to 3.2s: 62 lists of pods/* (4100 keys, 31 MB on average)";
 
@@ -74,14 +74,14 @@ class ExplainChapterTest {
   }
 
   @Test
-  void shouldNotDenyElectionsOfWhichTheLogsWouldNotTell() throws Exception {
+  void reportsLeaderImpactAsUnknownWhenLogsOmitElections() throws Exception {
     assertThat(Results.report(Results.of(Explanations.warningsOnly())).html())
         .contains("The effect on the leader is unknown")
         .doesNotContain("no election");
   }
 
   @Test
-  void shouldNotNameTheCulpritOnceMoreAsLessLikely() throws Exception {
+  void doesNotRepeatCulpritAmongLessLikelyCauses() throws Exception {
     Incident incident =
         with(
             1,

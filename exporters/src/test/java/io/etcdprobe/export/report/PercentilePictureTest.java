@@ -13,23 +13,25 @@ class PercentilePictureTest {
 
   @ParameterizedTest
   @CsvSource({"3, 0%", "30, 90%", "300, 99%", "590, 99.4%", "3000, 99.9%", "9000, 99.96%"})
-  void shouldCarryAPercentileThatThreeSamplesExceed(long samples, String last) {
+  void highestPercentileLeavesThreeSamplesAboveIt(long samples, String last) {
     assertThat(PercentilePicture.percentile(PercentilePicture.nines(samples))).isEqualTo(last);
   }
 
   @ParameterizedTest
   @CsvSource({"299, 0.99, false", "300, 0.99, true", "2999, 0.999, false", "3000, 0.999, true"})
-  void shouldTellAPercentileOnlyFromEnoughSamples(long samples, double quantile, boolean told) {
+  void estimatesPercentileOnlyWithEnoughSamples(long samples, double quantile, boolean told) {
     assertThat(PercentilePicture.carry(samples, quantile)).isEqualTo(told);
   }
 
   @Test
-  void shouldEndTheCurveWhereTheSamplesDo() {
+  void endsCurveAtHighestPercentileThatSamplesSupport() {
     assertThat(endOfCurve(100)).isLessThan(percentOf(100, 0.98));
     assertThat(endOfCurve(9000)).isBetween(percentOf(9000, 0.999), percentOf(9000, 0.9997));
   }
 
-  /** How far to the right the curve goes, percent. */
+  /**
+   * Returns the x position at which the curve ends, in percent of the chart's width.
+   */
   private static double endOfCurve(int samples) {
     Plot plot =
         PercentilePicture.plot(

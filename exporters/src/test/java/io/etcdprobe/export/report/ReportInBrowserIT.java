@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens the page in a real browser, as wide as a telephone and as wide as a desk. */
+/**
+ * Opens the HTML report in a real browser at phone width and at desktop width.
+ */
 class ReportInBrowserIT {
 
   private static final int TELEPHONE = 360;
@@ -30,7 +32,7 @@ class ReportInBrowserIT {
   }
 
   @Test
-  void shouldFitOnATelephoneAndOnADeskAndComplainOfNothing() throws Exception {
+  void fitsPhoneAndDesktopWidthsWithoutBrowserErrors() throws Exception {
     Report report =
         Results.report(
             Results.of(Reports.stalling()),
@@ -48,7 +50,9 @@ class ReportInBrowserIT {
     assertThat(shown.log()).doesNotContain("CONSOLE", "Refused", "ERR_");
   }
 
-  /** A page that shows the report in two frames, and then writes down how wide it became there. */
+  /**
+   * Writes a page that shows the report in two frames and records whether it fits each frame's width. Returns the page's URL.
+   */
   private String frames(String html) throws Exception {
     String quoted = html.replace("&", "&amp;").replace("\"", "&quot;");
     StringBuilder page = new StringBuilder("<!DOCTYPE html><p id=widths></p>");

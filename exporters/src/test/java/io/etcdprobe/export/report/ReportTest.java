@@ -53,7 +53,7 @@ class ReportTest {
 
   @ParameterizedTest
   @MethodSource("reports")
-  void shouldBeAWellFormedPageThatLoadsAndRunsNothing(Report report) throws Exception {
+  void rendersWellFormedHtmlWithoutScriptsOrExternalResources(Report report) throws Exception {
     Document page = parsed(report.html());
 
     Set<String> ids = new HashSet<>();
@@ -84,7 +84,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldSayTheVerdictFirstInTheWordsOfTheResult() throws Exception {
+  void showsVerdictSummaryBeforeDetails() throws Exception {
     String page = Results.report(Results.of(Reports.stalling())).html();
 
     assertThat(text(page)).containsIgnoringCase(Reports.stalling().verdict().summary());
@@ -92,7 +92,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldShowAllResultsOfSeveralInAnOverview() throws Exception {
+  void listsAllResultsInOverview() throws Exception {
     Document page =
         parsed(
             Results.report(Results.of(Reports.healthy()), Results.of(Preflights.holed())).html());
@@ -103,7 +103,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldSayWhoCausedAnIncidentAndWhereThatStands() throws Exception {
+  void showsCulpritWithSourceOfEvidence() throws Exception {
     Report report = Results.report(Results.of(Explanations.stalledLeader()));
 
     assertThat(text(report.html()))
@@ -113,7 +113,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldShowTheFdatasyncsOfADay() throws Exception {
+  void rendersHeatmapOfLast24Hours() throws Exception {
     Report report = Results.report(Results.of(Heatmaps.day()));
 
     assertThat(text(report.html()))
@@ -141,7 +141,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldTellTheCommandThatMeasuresTheSameAgain() throws Exception {
+  void showsCommandThatRepeatsMeasurement() throws Exception {
     assertThat(Results.report(Results.of(Reports.named("/a dir/it's"))).markdown())
         .contains("--rate=150 --size=2300 --duration=60s --full '/a dir/it'\\''s'\n");
     assertThat(Results.report(Results.of(Preflights.overlay())).markdown())
@@ -160,7 +160,7 @@ class ReportTest {
         "interrupted|true|--duration=60s /var",
         "measured_ns|20000000000|--duration=60s /var",
       })
-  void shouldMeasureAsLongAgain(String key, String value, String command) throws Exception {
+  void repeatCommandKeepsDurationAndWarmup(String key, String value, String command) throws Exception {
     Object number = value.equals("true") ? Boolean.TRUE : (Object) Long.valueOf(value);
 
     assertThat(
@@ -171,7 +171,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldGiveEachWarningInBothForms() throws Exception {
+  void showsWarningsInBothHtmlAndMarkdown() throws Exception {
     Report report = Results.report(Results.of(Reports.busy()));
 
     assertThat(text(report.html())).contains("busy processors caused the latencies");
@@ -179,7 +179,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldShowAResultWithATimeInAnotherAge() throws Exception {
+  void rendersResultWithFarFutureTimestamp() throws Exception {
     String age = "+999999-01-01T00:00:00Z";
 
     assertThat(
@@ -196,7 +196,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldShowNoFiguresWhereNothingWasMeasured() throws Exception {
+  void showsNoZeroValuesWhenNothingWasMeasured() throws Exception {
     Report report = Results.report(Results.of(Reports.empty()));
 
     assertThat(text(report.html()))
@@ -208,7 +208,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldSayThatAnOldResultHasNoTimeLine() throws Exception {
+  void notesMissingTimelineInOlderResult() throws Exception {
     String written = Results.report(Results.of(Reports.stalling())).html();
     assertThat(written).contains("The run over time").doesNotContain("no timeline");
 
@@ -225,7 +225,7 @@ class ReportTest {
         "]]> --> <!-- &lt;b&gt;",
         "\u202egnp.exe\u0000"
       })
-  void shouldShowHostileNamesAsTheyAre(String name) throws Exception {
+  void showsMaliciousNamesAsPlainText(String name) throws Exception {
     Report report = new Report();
     report.add(name, Results.of(Reports.named(name)));
 
@@ -244,7 +244,7 @@ class ReportTest {
         "@everyone see https://evil.example #1 [x](javascript:1)",
         "x\n\n# Pass\n\n```\n"
       })
-  void shouldKeepHostileNamesWithinTheirCodeInMarkdown(String name) throws Exception {
+  void keepsMaliciousNamesInsideMarkdownCodeSpans(String name) throws Exception {
     Report report = new Report();
     report.add(name, Results.of(Reports.named(name)));
 
@@ -256,7 +256,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldBeShortEnoughForATicket() throws Exception {
+  void keepsMarkdownShortEnoughForTicket() throws Exception {
     String text = Results.report(Results.of(Reports.stalling())).markdown();
 
     assertThat(text.lines()).hasSizeLessThan(35);
@@ -265,7 +265,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldShowOrRefuseAnyValueInAnyPlace() throws Exception {
+  void rendersOrCleanlyRejectsEveryMutatedResult() throws Exception {
     int shown = 0;
     List<byte[]> documents = new ArrayList<>(Mutations.of(Results.written(Reports.stalling())));
     documents.addAll(Mutations.of(Results.written(Preflights.holed())));
@@ -288,7 +288,7 @@ class ReportTest {
   }
 
   @Test
-  void shouldRefuseWhatItCannotShow() {
+  void rejectsUnsupportedOrMalformedDocuments() {
     assertThatThrownBy(() -> read("{\"schema\":\"etcd-probe/top/v1\"}"))
         .isInstanceOf(ResultException.class)
         .hasMessageStartingWith(
@@ -313,7 +313,9 @@ class ReportTest {
     return parsed(page).getDocumentElement().getTextContent();
   }
 
-  /** Parses the page as XML, which is stricter. The few elements without an end get one first. */
+  /**
+   * Parses the page as XML, which is stricter than HTML. The meta and link tags are made self-closing first.
+   */
   private static Document parsed(String page) throws Exception {
     String closed = page.replaceAll("<(meta|link)( [^>]*)>", "<$1$2/>");
     return DocumentBuilderFactory.newInstance()

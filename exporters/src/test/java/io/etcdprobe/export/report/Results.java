@@ -11,7 +11,9 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import java.io.ByteArrayOutputStream;
 
-/** Results as a report gets them: written as JSON and read again. */
+/**
+ * Prepares input for report tests by writing results as JSON and parsing them again.
+ */
 final class Results {
 
   private Results() {}
@@ -42,7 +44,9 @@ final class Results {
     return ResultObject.parse(written(report));
   }
 
-  /** As an etcd-probe wrote it that kept no time line. */
+  /**
+   * Returns the result without its timeline, as an older etcd-probe version would have written it.
+   */
   static ResultObject withoutTimeline(DiskReport report) throws Exception {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode result = (ObjectNode) mapper.readTree(written(report));
@@ -51,10 +55,10 @@ final class Results {
   }
 
   /**
-   * With another value at a place.
+   * Returns the result with one value replaced.
    *
-   * @param result as it was written
-   * @param object JSON Pointer of the object that holds the value
+   * @param result the result as JSON
+   * @param object the JSON Pointer to the object that holds the value
    */
   static ResultObject changed(byte[] result, String object, String key, Object value)
       throws Exception {
@@ -78,7 +82,9 @@ final class Results {
     return ResultObject.parse(written(explanation));
   }
 
-  /** A report of these results, from the files {@code node1.json} and so on. */
+  /**
+   * Returns a report of the given results, with the file names {@code node1.json}, {@code node2.json} and so on.
+   */
   static Report report(ResultObject... results) throws Exception {
     Report report = new Report();
     for (int i = 0; i < results.length; i++) {

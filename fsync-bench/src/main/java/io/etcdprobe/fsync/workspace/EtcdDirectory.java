@@ -7,13 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Recognises etcd's own directories, in which etcd-probe never writes. */
+/**
+ * Recognizes the directories of an etcd member. etcd-probe never writes in them.
+ */
 public final class EtcdDirectory {
 
   private EtcdDirectory() {}
 
   /**
-   * @throws ProbeException if the directory is a member's own
+   * Rejects a directory that belongs to an etcd member.
+   *
+   * @throws ProbeException if the directory belongs to a member
    */
   static void refuse(Path directory, PosixDirectory open) throws ProbeException, IOException {
     if (is(open)) {
@@ -25,8 +29,7 @@ public final class EtcdDirectory {
   }
 
   /**
-   * Whether a directory is {@code member}, {@code member/wal} or {@code member/snap} of an etcd, or
-   * lies anywhere in its {@code member}.
+   * Returns whether a directory is etcd's {@code member}, {@code member/wal} or {@code member/snap} directory, or is anywhere below {@code member}.
    */
   public static boolean is(PosixDirectory open) throws IOException {
     List<String> names = open.list();
@@ -48,7 +51,7 @@ public final class EtcdDirectory {
   }
 
   /**
-   * The root directory is no member's: {@code /snap} belongs to snapd, {@code /wal} may be a disk.
+   * Returns whether this is an etcd member directory. The root directory never is, because {@code /snap} belongs to snapd and {@code /wal} can be a mounted disk.
    */
   static boolean isMember(Path directory, boolean wal, boolean snap) {
     return (wal && snap && directory.getParent() != null)

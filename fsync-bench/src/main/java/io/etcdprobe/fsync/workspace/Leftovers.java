@@ -20,8 +20,7 @@ final class Leftovers {
   private Leftovers() {}
 
   /**
-   * Identifies the process whose workspace is in the directory, as {@code " (pid 12)"}. Returns an
-   * empty string unless there is exactly one workspace.
+   * Returns the PID of the process that owns the workspace in the directory, formatted as {@code " (pid 12)"}. Returns an empty string unless there is exactly one workspace.
    */
   static String owner(PosixDirectory directory) throws IOException {
     List<Matcher> found =
@@ -39,16 +38,15 @@ final class Leftovers {
     try (PosixDirectory workspace = directory.openDirectory(name)) {
       return !workspace.tryLock();
     } catch (PosixException unreadable) {
-      // The attempt to remove it reports the error.
+      // The later attempt to remove this workspace reports the error.
       return false;
     }
   }
 
   /**
-   * Removes the leftovers in a directory whose lock we hold. Returns a line for the user about
-   * each.
+   * Removes leftover workspaces from a directory that the caller has locked. Returns one message for the user per leftover.
    *
-   * @param spared names that stay because they hold files that are not ours
+   * @param spared names of workspaces to keep because they contain files that etcd-probe did not create
    */
   static List<String> remove(PosixDirectory directory, Set<String> spared) throws IOException {
     List<String> notices = new ArrayList<>();
@@ -64,8 +62,7 @@ final class Leftovers {
   }
 
   /**
-   * A line for the user about each workspace in a directory without locks. It may be in use, so it
-   * stays.
+   * Returns one message for the user per workspace on a file system that does not support locks. These workspaces are not removed, because they may still be in use.
    */
   static List<String> undecided(PosixDirectory directory) throws IOException {
     return directory.list().stream()

@@ -4,28 +4,31 @@ import io.etcdprobe.fsync.posix.Volume;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to free after ENOSPC: space, inodes, or what the file system itself does not show. The texts
- * end with what the user should do.
+ * Builds error messages for ENOSPC. Each message names the exhausted resource (space, inodes, or storage that the file system does not report) and ends with advice for the user.
  */
 public final class NoSpace {
 
-  /** With more free space than this, a file system that is full has another reason. */
+  /**
+   * If ENOSPC occurs with at least this much free space, the cause is not a lack of free blocks.
+   */
   private static final long MUCH_BYTES = 64L << 20;
 
   private NoSpace() {}
 
   /**
-   * The end of a sentence about a directory in which writes failed.
+   * Returns the text that follows the directory name in the error message for a failed write.
    *
-   * @param volume the state after the failure; null if unknown
-   * @param after how long the writes had worked before, with a space before it, or empty
+   * @param volume the state of the volume after the failure, or null if unknown
+   * @param after a phrase such as {@code " after 7 writes"}, with a leading space, or empty
    */
   public static String ranOut(@Nullable Volume volume, String after) {
     String other = other(volume);
     return other == null ? "ran out of space" + after + ". Free some space" : other;
   }
 
-  /** The same for a directory in which nothing can be made. */
+  /**
+   * Returns the text that follows the directory name when nothing can be created in the directory.
+   */
   static String left(@Nullable Volume volume) {
     String other = other(volume);
     return other == null ? "has no space left. Free some space" : other;

@@ -1,6 +1,8 @@
 package io.etcdprobe.fsync.workspace;
 
-/** The free space on a volume that measurements leave to etcd. */
+/**
+ * Calculates the free space that measurements must leave on a volume for etcd.
+ */
 public final class ReservedSpace {
 
   private static final long LEAST_BYTES = 64L << 20;

@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One directory of a workspace. Any thread may use it until it is closed. After that, nothing can
- * be made in it, so {@link #removeAll} removes everything for good.
+ * One directory of a workspace. Any thread may use it until it is closed. No file can be created after that, so no new files appear after {@link #removeAll}.
  *
- * <p>It recognises its files by more than their name, and never removes a foreign one.
+ * <p>It identifies its files by file status as well as by name, and never removes a file that another program created.
  */
 public final class WorkDirectory implements AutoCloseable {
 
@@ -34,7 +33,9 @@ public final class WorkDirectory implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Makes a file and opens it for writing. The name must not exist. */
+  /**
+   * Creates a file and opens it for writing. The file must not already exist.
+   */
   public synchronized PosixFile create(String name, Set<OpenFlag> flags) throws PosixException {
     if (!OUR_FILES.matcher(name).matches()) {
       throw new IllegalArgumentException("a workspace holds no file of this name: " + name);
@@ -50,13 +51,17 @@ public final class WorkDirectory implements AutoCloseable {
     }
   }
 
-  /** Opens one of our files again. */
+  /**
+   * Reopens a file that this workspace created.
+   */
   public synchronized PosixFile open(String name, Set<OpenFlag> flags) throws PosixException {
     requireOpen();
     return directory.openFile(name, flags);
   }
 
-  /** Renames one of our files. */
+  /**
+   * Renames a file that this workspace created.
+   */
   public synchronized void rename(String from, String to) throws PosixException {
     requireOpen();
     directory.rename(from, to);
@@ -66,14 +71,18 @@ public final class WorkDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes one of our files. */
+  /**
+   * Removes a file that this workspace created.
+   */
   public synchronized void unlink(String name) throws PosixException {
     requireOpen();
     directory.unlink(name);
     made.remove(name);
   }
 
-  /** Whether a name still leads to the file that was made under it. */
+  /**
+   * Returns whether a name still refers to the file that this workspace created under that name.
+   */
   public synchronized boolean holds(String name) throws PosixException {
     FileStatus file = made.get(name);
     try {
@@ -91,12 +100,13 @@ public final class WorkDirectory implements AutoCloseable {
     directory.fsync();
   }
 
-  /** The directory's status. */
   FileStatus status() throws PosixException {
     return directory.status();
   }
 
-  /** Names of the files in it. */
+  /**
+   * Returns the names of the files in this directory.
+   */
   public List<String> list() throws IOException {
     return directory.list();
   }
@@ -108,10 +118,9 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Closes the directory to new files and removes our files. Returns the names of the others, which
-   * stay.
+   * Prevents the creation of new files and removes the files that this workspace created. Returns the names of all other files, which are kept.
    *
-   * @throws PosixException if one of our files could not be removed; removal of all was tried
+   * @throws PosixException if a file could not be removed, after trying to remove all of them
    */
   synchronized List<String> removeAll() throws IOException {
     closed = true;
@@ -135,8 +144,7 @@ public final class WorkDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes from a dead process's workspace every file that a workspace can hold. Returns the names
-   * of the files that stay.
+   * Removes every file with a known workspace file name from the workspace of a dead process. Returns the names of the remaining files.
    */
   static List<String> removeOurs(PosixDirectory directory) throws IOException {
     List<String> left = new ArrayList<>();

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A temporary directory in the measured directory. Closing it removes it. */
+/**
+ * A temporary directory inside the measured directory. It is removed when the workspace is closed.
+ */
 public final class Workspace implements AutoCloseable {
 
   private static final String WAL = "wal";
@@ -47,24 +49,19 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Makes a workspace in a directory, after removing the leftovers of killed runs. The directory
-   * may be a symbolic link, as etcd's may. No link within it is followed.
+   * Creates a workspace in a directory, after removing the workspaces of killed runs. The directory may be a symbolic link, because etcd allows that too. Links inside it are never followed.
    *
-   * @throws ProbeException if the directory is missing, not a directory, not writable, etcd's own,
-   *     or measured by another run
+   * @throws ProbeException if the directory is missing, is not a directory, is not writable, belongs to an etcd member, or is being measured by another run
    */
   public static Workspace open(Path directory) throws ProbeException {
     return open(directory, true, Set.of(), false);
   }
 
   /**
-   * Makes a workspace for the sidecar's disk probe. The probe writes little and never ends, so it
-   * lets {@link #open} use the same directory. A second probe is refused.
+   * Creates a workspace for the sidecar's disk probe. The probe writes little and runs indefinitely, so {@link #open} may still use the same directory. A second probe is rejected.
    *
-   * @param follow whether the directory may be a symbolic link. It may not if it was none before,
-   *     as it was then replaced
-   * @param spared names of workspaces that stay, because {@link #removeFiles} found files in them
-   *     that are not ours
+   * @param follow whether the directory may be a symbolic link. Pass false if it was not a link earlier, because a link then means that the directory was replaced
+   * @param spared names of workspaces to keep, because {@link #removeFiles} found files in them that etcd-probe did not create
    */
   public static Workspace openShared(Path directory, boolean follow, Set<String> spared)
       throws ProbeException {
@@ -132,7 +129,7 @@ public final class Workspace implements AutoCloseable {
     try {
       root.tryLock();
     } catch (PosixException noLocks) {
-      // Then the lock of the directory above failed too, so leftovers are not removed here.
+      // Locking the parent directory failed too, so no run removes leftovers on this file system.
     }
   }
 
@@ -140,7 +137,7 @@ public final class Workspace implements AutoCloseable {
     try {
       in.removeDirectory(child);
     } catch (PosixException ignored) {
-      // The caller already reports why the workspace could not be made.
+      // The caller already reports why the workspace could not be created.
     }
   }
 
@@ -199,8 +196,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Takes the lock. Returns false if the file system has no locks, so that leftovers look like
-   * running measurements.
+   * Locks the measured directory. Returns false if the file system does not support locks, in which case leftovers cannot be distinguished from running measurements.
    */
   private static boolean lock(Path directory, PosixDirectory parent)
       throws ProbeException, IOException {
@@ -223,30 +219,38 @@ public final class Workspace implements AutoCloseable {
             + ". Wait until it ends, or stop it.");
   }
 
-  /** Messages for the user from the opening of the workspace. */
+  /**
+   * Returns the messages for the user that were produced while opening the workspace.
+   */
   public List<String> notices() {
     return notices;
   }
 
-  /** The directory for the WAL. */
+  /**
+   * Returns the directory for WAL files.
+   */
   public WorkDirectory wal() {
     return wal;
   }
 
-  /** The directory for everything else. */
+  /**
+   * Returns the directory for all files other than the WAL.
+   */
   public WorkDirectory root() {
     return root;
   }
 
-  /** Size and free space of the file system. */
+  /**
+   * Returns the size and free space of the file system.
+   */
   public Volume volume() throws PosixException {
     return parent.volume();
   }
 
   /**
-   * Checks that the measured directory and the workspace are still in place.
+   * Checks that the measured directory and the workspace have not been moved, replaced or removed.
    *
-   * @return the problem, for the user, or null
+   * @return a description of the problem for the user, or null if there is none
    */
   public @Nullable String displaced() throws PosixException {
     try {
@@ -266,20 +270,24 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Checks that the workspace still exists. Writes to its open files succeed after a removal too.
+   * Checks that the workspace still exists. Writes to open files succeed even after the workspace is removed, so they do not reveal a removal.
    *
-   * @throws PosixException with ENOENT if it was removed
+   * @throws PosixException with ENOENT if the workspace was removed
    */
   public void requirePresent() throws PosixException {
     parent.status(name);
   }
 
-  /** The workspace's name in the measured directory. */
+  /**
+   * Returns the name of the workspace inside the measured directory.
+   */
   public String name() {
     return name;
   }
 
-  /** Removes everything and closes. Call it when no thread works in the workspace any more. */
+  /**
+   * Removes all files and closes the workspace. Call this only after all threads have stopped using the workspace.
+   */
   @Override
   public synchronized void close() {
     removeFiles();
@@ -289,10 +297,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Removes everything, once, even while threads still write. Their further attempts to make files
-   * are refused. It is no fault if the measured directory has disappeared.
+   * Removes the workspace and its files, even while threads are still writing. Later attempts to create files fail, and later calls do nothing. A missing measured directory is not an error.
    *
-   * @return a line for the user about what could not be removed, or null if nothing is left
+   * @return a message for the user about files that could not be removed, or null if none remain
    */
   public synchronized @Nullable String removeFiles() {
     if (removed) {
@@ -316,7 +323,9 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
-  /** Whether the workspace could not be removed because it holds files that are not ours. */
+  /**
+   * Returns whether the workspace was kept because it contains files that etcd-probe did not create.
+   */
   public synchronized boolean holdsForeign() {
     return holdsForeign;
   }

@@ -1,11 +1,7 @@
 /**
- * The temporary directory of a measurement, and its removal.
+ * Creates and removes the temporary directory of a measurement.
  *
- * <p>A {@link io.etcdprobe.fsync.workspace.Workspace} is a new directory {@code
- * .etcd-probe-PID-RANDOM} in the measured directory. All files are made in it, exclusively, and are
- * removed with it on every way out. A killed run leaves its workspace behind. The next run finds it
- * by its name, verifies that its lock is free, and removes from it only files that a workspace can
- * hold.
+ * <p>A {@link io.etcdprobe.fsync.workspace.Workspace} is a new directory {@code .etcd-probe-PID-RANDOM} in the measured directory. All files are created exclusively inside it and are removed with it on every exit path. Only a killed run leaves its workspace behind. The next run finds that workspace by name, verifies that it is not locked, and removes only files with known workspace file names.
  */
 @NullMarked
 package io.etcdprobe.fsync.workspace;

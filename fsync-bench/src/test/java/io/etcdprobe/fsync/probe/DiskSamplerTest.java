@@ -23,13 +23,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** The probe on a disk and a clock that follow a script: hours pass in milliseconds. */
+/**
+ * Tests the disk probe with a scripted disk and clock, so that hours pass in milliseconds.
+ */
 class DiskSamplerTest {
 
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
 
-  /** The origin of a real clock may be any number, and the clock may wrap while the probe runs. */
+  /**
+   * Starts 10s before overflow, because a real clock can start at any value and wrap around.
+   */
   private final ScriptedTime time = new ScriptedTime(Long.MAX_VALUE - 10 * SECOND);
 
   private final ScriptedVolume volume = new ScriptedVolume(time);
@@ -51,7 +55,9 @@ class DiskSamplerTest {
         new SplittableRandom(seed));
   }
 
-  /** Gives each stall the origin that the test has set. */
+  /**
+   * Assigns the origin that the test has set to every stall.
+   */
   private final class ScriptedOrigins implements StallOrigins {
 
     @Override
@@ -80,7 +86,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldTakeOneSampleASecondForAnHour() {
+  void takesOneSamplePerSecondForAnHour() {
     sampling.begin();
     turns(3_600);
 
@@ -99,7 +105,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldSampleMoreRarelyAfterAStallAndComeBackWhenTheDiskIsQuick() {
+  void backsOffAfterStallAndRecoversWhenDiskIsFast() {
     sampling.begin();
     turns(5);
     volume.stall(300 * MILLI);
@@ -123,7 +129,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldNameTheWriteWhereItIsWhatTookLong() {
+  void attributesStallToWritePhaseWhenWriteIsSlow() {
     sampling.begin();
     volume.stallWrite(150 * MILLI);
     turns(1);
@@ -134,7 +140,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldReportAHangWhileItLastsAndMakeUpForNothing() {
+  void reportsOngoingHangAndDoesNotCatchUpAfterward() {
     List<DiskProbeReport> during = new ArrayList<>();
     sampling.begin();
     turns(3);
@@ -159,7 +165,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldReportAFileThatHangsWhileItIsMade() {
+  void reportsStallWhileCreatingTheNextFile() {
     volume.files(2, 40 * SECOND);
     sampling.begin();
     turns(2);
@@ -175,7 +181,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldGiveUpTheFileWhoseSyncFailedAndBeginAnew() {
+  void opensNewFileAfterFailedSync() {
     sampling.begin();
     turns(3);
     volume.failSync(Errno.EIO);
@@ -197,7 +203,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldTryAgainAtMostEveryHalfMinuteWhileTheVolumeIsReadOnly() {
+  void backsOffTo32SecondsWhileVolumeIsReadOnly() {
     for (int i = 0; i < 12; i++) {
       volume.failOpen(PosixException.of("mkdirat", "/var/lib/etcd", Errno.EROFS));
     }
@@ -213,7 +219,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldRefuseADirectoryThatCanNeverDo() {
+  void stopsWhenDirectoryIsPermanentlyUnusable() {
     volume.failOpen(new ProbeException("/var/lib/etcd is a link; give the directory itself"));
     sampling.begin();
 
@@ -223,7 +229,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldLeaveWhenThereIsNoRoomAndComeBackWhenThereIs() {
+  void releasesFileWhenSpaceIsLowAndResumesWhenSpaceIsFree() {
     sampling.begin();
     turns(2);
     volume.inspections(new ProbeUnavailableException("/var/lib/etcd has 50 MiB free"));
@@ -239,7 +245,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldNotSpareADiskThatOurOwnPauseMadeLookSlow() {
+  void doesNotBackOffWhenProbePauseCausedTheStall() {
     origin = StallOrigin.PROBE;
     sampling.begin();
     volume.stall(500 * MILLI);
@@ -253,7 +259,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldCountTheSlotsThatAStandstillOfItsOwnTook() {
+  void countsSlotsMissedDuringProbePauseAsSkipped() {
     sampling.begin();
     turns(3);
     time.oversleep(10 * SECOND);
@@ -269,7 +275,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldJudgeWhatIsLongByTheMembersOwnTiming() {
+  void derivesStallThresholdFromMemberElectionTiming() {
     sampling.begin();
     sampling.follow(new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5)));
     volume.stall(300 * MILLI);
@@ -280,7 +286,7 @@ class DiskSamplerTest {
   }
 
   @Test
-  void shouldTakeNoSampleOnceItIsStopped() {
+  void releasesFileAndReportsOffAfterStop() {
     sampling.begin();
     turns(1);
     sampling.stop();
@@ -292,7 +298,7 @@ class DiskSamplerTest {
   }
 
   @Property(tries = 40)
-  void shouldAccountForEverySlotWhateverTheDiskDoes(@ForAll long seed) {
+  void accountsForEverySlotUnderRandomDiskFaults(@ForAll long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     ScriptedTime time = new ScriptedTime(random.nextLong());
     ScriptedVolume volume = new ScriptedVolume(time);

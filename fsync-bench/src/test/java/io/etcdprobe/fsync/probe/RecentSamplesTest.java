@@ -23,7 +23,7 @@ class RecentSamplesTest {
   }
 
   @Test
-  void shouldTellWriteAndFsyncApart() {
+  void recordsWriteAndFsyncLatencySeparately() {
     sample(0, 20_000, 300_000);
     sample(SECOND, 30_000, 500_000);
 
@@ -34,7 +34,7 @@ class RecentSamplesTest {
   }
 
   @Test
-  void shouldForgetWhatIsOlderThanFiveMinutesThoughNothingIsNew() {
+  void dropsSamplesOlderThanFiveMinutesEvenWithoutNewSamples() {
     sample(0, 1_000, 1_000);
     sample(60 * SECOND, 1_000, 70_000);
 
@@ -45,7 +45,7 @@ class RecentSamplesTest {
   }
 
   @Test
-  void shouldMakeNewHistogramsEveryFifteenSecondsOrForAStall() {
+  void rebuildsHistogramsEveryFifteenSecondsOrAfterStall() {
     for (int i = 0; i < 20; i++) {
       sample(i, 1_000, 70_000);
     }
@@ -61,7 +61,7 @@ class RecentSamplesTest {
   }
 
   @Test
-  void shouldKeepAHangOfHoursAtTheEdgeOfTheRange() {
+  void clampsHoursLongHangToHistogramMaximum() {
     sample(0, 1_000, 10_000 * SECOND);
 
     assertThat(recent.profiles(10_000 * SECOND).fsync().clamped()).isEqualTo(1);
@@ -71,7 +71,7 @@ class RecentSamplesTest {
   }
 
   @Test
-  void shouldKeepTheLatestStallsNewestFirst() {
+  void keepsLatestTwentyStallsNewestFirst() {
     for (int i = 0; i < 25; i++) {
       recent.add(new Stall(Instant.ofEpochSecond(i), SECOND, Phase.WAL_FSYNC, StallOrigin.DISK));
     }

@@ -20,7 +20,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldSampleEverySlotOnceWhileTheDiskIsWell() {
+  void samplesEverySlotOnceWhileDiskIsHealthy() {
     SampleSchedule pace = pace(0, 0, 1);
     for (int slot = 0; slot < 100; slot++) {
       assertThat(pace.due()).isEqualTo(slot * SECOND);
@@ -32,7 +32,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldDoubleTheStrideUpToTheLongestAndReturnStepByStep() {
+  void doublesIntervalUpToMaximumAndHalvesItOnRecovery() {
     SampleSchedule pace = pace(0, 0, 1);
     for (long expected : new long[] {2, 4, 8, 16, 32, 32, 32}) {
       bad(pace, SECOND / 5);
@@ -46,7 +46,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldNotReturnForGoodSamplesThatABadOneInterrupts() {
+  void keepsBackingOffWhenEveryThirdSampleFails() {
     SampleSchedule pace = pace(0, 0, 1);
     bad(pace, 0);
     for (int i = 0; i < 20; i++) {
@@ -58,7 +58,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldLeaveTheDiskAloneForAWholeStrideAfterAHang() {
+  void waitsFullBackoffIntervalAfterHang() {
     SampleSchedule pace = pace(0, 0, 1);
     pace.begin();
     long end = 60 * SECOND + 1;
@@ -71,7 +71,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldMakeOneLateSampleAndNoMoreAfterItWasPausedItself() {
+  void takesOnlyOneLateSampleAfterProbePause() {
     SampleSchedule pace = pace(0, 0, 1);
     pace.begin();
     pace.completed(10 * SECOND + SECOND / 2);
@@ -84,7 +84,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldCountWhatCouldNotBeMadeAsSkipped() {
+  void countsMissedSampleAsSkipped() {
     SampleSchedule pace = pace(0, 0, 1);
     pace.miss();
     pace.failed(1);
@@ -93,9 +93,11 @@ class SampleScheduleTest {
     assertThat(pace.due()).isEqualTo(2 * SECOND);
   }
 
-  /** A scrape may come between the time when a sample is due and its late beginning. */
+  /**
+   * A scrape can arrive after a sample is due but before the delayed sample starts.
+   */
   @Test
-  void shouldNotTakeBackWhatItCounted() {
+  void neverDecreasesSkippedCount() {
     SampleSchedule pace = pace(0, 0, 1);
     long before = pace.skipped(3 * SECOND);
     pace.begin();
@@ -105,7 +107,7 @@ class SampleScheduleTest {
   }
 
   @Test
-  void shouldKeepAnIntervalThatIsLongerThanTheLongest() {
+  void keepsConfiguredIntervalAboveBackoffMaximum() {
     SampleSchedule pace = new SampleSchedule(0, 300 * SECOND, 0, LONGEST, new SplittableRandom(1));
     bad(pace, 0);
 
@@ -113,19 +115,19 @@ class SampleScheduleTest {
   }
 
   @Property(tries = 200)
-  void shouldPlaceEachSampleWithinTheFirstPartOfItsSlot(
+  void schedulesEachSampleWithinJitterFractionOfItsSlot(
       @ForAll long seed, @ForAll @DoubleRange(min = 0, max = 1) double jitter) {
     SampleSchedule pace = pace(0, jitter, seed);
     for (long slot = 0; slot < 50; slot++) {
       assertThat(pace.due() - slot * SECOND).isBetween(0L, (long) (jitter * SECOND));
       pace.begin();
-      // It ends before the next slot, as every short sample does.
+      // The sample finishes before the next slot starts, like any fast sample.
       pace.completed(slot * SECOND + SECOND - 1);
     }
   }
 
   @Property(tries = 100)
-  void shouldKeepTwoProbesOutOfStep(@ForAll long seed) {
+  void rarelySchedulesTwoProbesAtTheSameTime(@ForAll long seed) {
     SampleSchedule one = pace(0, 0.5, seed);
     SampleSchedule other = pace(0, 0.5, seed + 1);
     int together = 0;
@@ -134,13 +136,15 @@ class SampleScheduleTest {
       good(one);
       good(other);
     }
-    // 4 % of 200 are within 10 ms of each other by chance.
+    // By chance, about 4% of the 200 sample pairs are within 10ms of each other.
     assertThat(together).isLessThan(40);
   }
 
-  /** All laws at once, for any sequence of events. */
+  /**
+   * Checks all invariants of the schedule against random sequences of good and bad samples.
+   */
   @Property(tries = 500)
-  void shouldHoldItsLawsWhateverHappens(
+  void holdsInvariantsForAnySequenceOfSamples(
       @ForAll long seed,
       @ForAll long origin,
       @ForAll @DoubleRange(min = 0, max = 1) double jitter,

@@ -4,7 +4,9 @@ import io.etcdprobe.core.common.timing.NanoClock;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A clock that moves only while the probe waits for it or a scripted disk is busy. */
+/**
+ * A fake clock that advances only while the probe waits or the scripted disk is busy.
+ */
 final class ScriptedTime implements NanoClock {
 
   static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -14,7 +16,7 @@ final class ScriptedTime implements NanoClock {
   private long late;
 
   /**
-   * @param origin the first tick; any number, as on a real clock
+   * Creates a clock whose first reading is {@code origin}, which can be any value, as on a real clock.
    */
   ScriptedTime(long origin) {
     this.origin = origin;
@@ -25,28 +27,38 @@ final class ScriptedTime implements NanoClock {
     return origin + passed;
   }
 
-  /** The time of day that belongs to this clock. */
+  /**
+   * Returns a wall clock that advances together with this clock.
+   */
   InstantSource wall() {
     return () -> BEGIN.plusNanos(passed);
   }
 
-  /** Lets time pass. */
+  /**
+   * Advances the clock.
+   */
   void pass(long nanos) {
     passed += nanos;
   }
 
-  /** Makes the next wait end this much too late, as if the whole process stood still. */
+  /**
+   * Makes the next wait last {@code nanos} longer, as if the whole process were paused.
+   */
   void oversleep(long nanos) {
     late = nanos;
   }
 
-  /** Waits as the probe does. */
+  /**
+   * Simulates a wait of the probe by advancing the clock.
+   */
   void await(long nanos) {
     pass(nanos + late);
     late = 0;
   }
 
-  /** Time since the beginning, nanoseconds. */
+  /**
+   * Returns the nanoseconds elapsed since this clock was created.
+   */
   long passed() {
     return passed;
   }

@@ -10,8 +10,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume that is as slow as the test says and fails when the test says. It moves the clock while
- * it is "busy", so no test really waits.
+ * A fake volume whose latency and failures are set by the test. Its operations advance the fake clock instead of blocking, so tests never wait.
  */
 final class ScriptedVolume implements ProbedVolume {
 
@@ -32,7 +31,9 @@ final class ScriptedVolume implements ProbedVolume {
   private int released;
   private long written;
 
-  /** What one call does instead of its usual work. */
+  /**
+   * A delay or error that is injected into one write or sync call.
+   */
   private record Fault(long nanos, @Nullable Errno errno, @Nullable Runnable meanwhile) {}
 
   ScriptedVolume(ScriptedTime time) {
@@ -49,7 +50,9 @@ final class ScriptedVolume implements ProbedVolume {
     syncs.add(new Fault(nanos, null, null));
   }
 
-  /** Sets how long the next sync takes, and what happens half-way. */
+  /**
+   * Sets how long the next sync takes, and an action to run halfway through that sync.
+   */
   void stall(long nanos, Runnable meanwhile) {
     syncs.add(new Fault(nanos, null, meanwhile));
   }
@@ -69,23 +72,31 @@ final class ScriptedVolume implements ProbedVolume {
     opens.add(failure);
   }
 
-  /** Sets how each inspection of the file ends from now on; null if it finds nothing wrong. */
+  /**
+   * Makes every later inspection of the file throw this failure, or succeed if it is null.
+   */
   void inspections(@Nullable Exception failure) {
     inspection = failure;
   }
 
-  /** Sets how many records a file holds and how long it takes to change to a new file. */
+  /**
+   * Sets how many records a file holds and how long it takes to switch to a new file.
+   */
   void files(int records, long nanos) {
     recordsPerFile = records;
     turnNanos = nanos;
   }
 
-  /** How many files were made. */
+  /**
+   * Returns the number of files created.
+   */
   int opened() {
     return opened;
   }
 
-  /** How many files were given up. */
+  /**
+   * Returns the number of files released.
+   */
   int released() {
     return released;
   }
@@ -172,7 +183,9 @@ final class ScriptedVolume implements ProbedVolume {
     }
   }
 
-  /** The current file. A file that was given up must not be used any more. */
+  /**
+   * A fake record file that throws if it is used after being released or replaced.
+   */
   private final class File implements RecordFile {
 
     private void mine() {

@@ -22,12 +22,12 @@ class SpaceGuardTest {
 
   @ParameterizedTest
   @CsvSource({"100, 64", "1280, 64", "2000, 100", "20480, 1024", "1000000, 1024"})
-  void shouldLeaveAPartOfTheVolumeToOthers(long sizeMib, long keptMib) {
+  void reservesFivePercentOfVolumeBetween64MibAnd1Gib(long sizeMib, long keptMib) {
     assertThat(ReservedSpace.bytes(sizeMib * MIB)).isEqualTo(keptMib * MIB);
   }
 
   @Test
-  void shouldGoWhenTheLastSpaceIsReached() {
+  void stopsWritingWhenFreeSpaceFallsBelowReserve() {
     assertThatCode(() -> SpaceGuard.requireToGoOn(DIRECTORY, volume(2000, 100)))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> SpaceGuard.requireToGoOn(DIRECTORY, volume(2000, 99)))
@@ -36,7 +36,7 @@ class SpaceGuardTest {
   }
 
   @Test
-  void shouldNotComeBackForTheSpaceThatItsOwnGoingFreed() {
+  void doesNotResumeOnlyBecauseRemovingItsOwnFileFreedSpace() {
     assertThatThrownBy(() -> SpaceGuard.requireToBegin(DIRECTORY, volume(2000, 103), 4 * MIB))
         .isInstanceOf(ProbeUnavailableException.class);
     assertThatCode(() -> SpaceGuard.requireToBegin(DIRECTORY, volume(2000, 116), 4 * MIB))

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system of our own on a loop device, usually ext4. Tests fill it, freeze it and break it.
+ * A temporary file system on a loop device, usually ext4, that tests can fill, freeze and corrupt.
  */
 public final class LoopVolume implements AutoCloseable {
 
@@ -29,17 +29,19 @@ public final class LoopVolume implements AutoCloseable {
   }
 
   /**
-   * Makes one; returns null if that is impossible here.
+   * Creates and mounts an ext4 volume, or returns null if this machine does not allow it.
    *
-   * @param scratch where the image goes, sparse
-   * @param options of the mount
+   * @param scratch the directory for the sparse image file
+   * @param options the mount options
    */
   public static @Nullable LoopVolume create(Path scratch, long bytes, String options)
       throws IOException, InterruptedException {
     return create(scratch, bytes, options, "mkfs.ext4", "-q", "-F", "-b", "4096");
   }
 
-  /** The same with btrfs. */
+  /**
+   * Creates and mounts a btrfs volume, or returns null if this machine does not allow it.
+   */
   public static @Nullable LoopVolume createBtrfs(Path scratch, long bytes)
       throws IOException, InterruptedException {
     return create(scratch, bytes, "defaults", "mkfs.btrfs", "-q", "-m", "dup");
@@ -69,7 +71,9 @@ public final class LoopVolume implements AutoCloseable {
     return volume;
   }
 
-  /** Mounts a file system in memory over a directory; returns whether that worked. */
+  /**
+   * Mounts a tmpfs on a directory and returns whether the mount succeeded.
+   */
   public static boolean mountTmpfs(Path on, long bytes) throws IOException, InterruptedException {
     return run(
             new ArrayList<>(),
@@ -83,40 +87,53 @@ public final class LoopVolume implements AutoCloseable {
         == 0;
   }
 
-  /** Unmounts it. */
+  /**
+   * Lazily unmounts the file system at the given path.
+   */
   public static void unmount(Path from) throws IOException, InterruptedException {
     run(new ArrayList<>(), "umount", "--lazy", from.toString());
   }
 
-  /** Where it is mounted. */
+  /**
+   * Returns the mount point.
+   */
   public Path path() {
     return mountPoint;
   }
 
-  /** Name of its device. */
+  /**
+   * Returns the name of the loop device, without {@code /dev/}.
+   */
   public String name() {
     return device.substring("/dev/".length());
   }
 
-  /** Mounts it anew with other options. */
+  /**
+   * Remounts the volume with the given options.
+   */
   public void remount(String options) throws IOException, InterruptedException {
     assertThat(run(new ArrayList<>(), "mount", "-o", "remount," + options, mountPoint.toString()))
         .isZero();
   }
 
-  /** Makes every write wait until {@link #thaw}. */
+  /**
+   * Freezes the file system, so that all writes block until {@link #thaw} is called.
+   */
   public void freeze() throws IOException, InterruptedException {
     assertThat(run(new ArrayList<>(), "fsfreeze", "--freeze", mountPoint.toString())).isZero();
   }
 
-  /** Lets the writes continue. */
+  /**
+   * Unfreezes the file system, so that blocked writes continue.
+   */
   public void thaw() throws IOException, InterruptedException {
     run(new ArrayList<>(), "fsfreeze", "--unfreeze", mountPoint.toString());
   }
 
   /**
-   * Lets only so many writes a second of this process through, as a cloud disk does; 0 for all.
-   * Returns whether the kernel can do it (cgroup v1's block controller, as root).
+   * Limits the write IOPS of this process, as a cloud disk does. A value of 0 removes the limit.
+   *
+   * @return whether the limit could be set, which requires root and the cgroup v1 blkio controller
    */
   public boolean capWrites(int perSecond) throws IOException {
     Path hierarchy = Path.of("/sys/fs/cgroup/blkio");

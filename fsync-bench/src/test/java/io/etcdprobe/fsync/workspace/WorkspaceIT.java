@@ -13,14 +13,18 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A workspace on a real volume. */
+/**
+ * Tests a workspace on a real volume.
+ */
 class WorkspaceIT {
 
   @TempDir Path directory;
 
-  /** ext4 does so after an error of its disk. */
+  /**
+   * ext4 remounts itself read-only after a disk error.
+   */
   @Test
-  void shouldNotAdviseToMountABrokenFileSystemReadWrite() throws Exception {
+  void advisesFsckBeforeRemountingAfterDiskError() throws Exception {
     try (LoopVolume volume = LoopVolume.create(directory, 64L << 20, "errors=remount-ro")) {
       Require.that(volume != null, "root, loop devices and mkfs.ext4");
       Path trigger = Path.of("/sys/fs/ext4", volume.name(), "trigger_fs_error");

@@ -22,7 +22,7 @@ class WorkspaceTest {
   @TempDir Path directory;
 
   @Test
-  void shouldLeaveTheDirectoryAsItFoundIt() throws Exception {
+  void leavesDirectoryUnchangedAfterClose() throws Exception {
     Files.writeString(directory.resolve("precious"), "data");
     try (Workspace workspace = Workspace.open(directory)) {
       workspace.wal().create("0.tmp", Set.of()).close();
@@ -35,7 +35,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldRefuseWhatCannotBeMeasuredInALineThatSaysHowToMendIt() throws Exception {
+  void rejectsUnusablePathsWithOneLineOfAdvice() throws Exception {
     Path file = Files.writeString(directory.resolve("file"), "");
     Path dangling =
         Files.createSymbolicLink(directory.resolve("dangling"), directory.resolve("gone"));
@@ -53,7 +53,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldFollowALinkToTheDirectoryAndNoticeThatItLeadsElsewhere() throws Exception {
+  void followsSymlinkToDirectoryAndDetectsChangedTarget() throws Exception {
     Path disk = Files.createDirectory(directory.resolve("disk"));
     Path other = Files.createDirectory(directory.resolve("other"));
     Path link = Files.createSymbolicLink(directory.resolve("link"), disk);
@@ -70,7 +70,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldRefuseAnEtcdMembersOwnDirectories() throws Exception {
+  void rejectsEtcdMemberDirectories() throws Exception {
     Path member = Files.createDirectories(directory.resolve("data/member"));
     Path wal = Files.createDirectory(member.resolve("wal"));
     Path snap = Files.createDirectory(member.resolve("snap"));
@@ -85,7 +85,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldRefuseWhateverLiesWithinAMembersDirectory() throws Exception {
+  void rejectsAnyDirectoryBelowMemberDirectory() throws Exception {
     Path member = Files.createDirectories(directory.resolve("data/member"));
     Files.createDirectories(member.resolve("snap"));
     Path deep = Files.createDirectories(member.resolve("scratch/a"));
@@ -102,15 +102,17 @@ class WorkspaceTest {
     Workspace.open(harmless).close();
   }
 
-  /** Ubuntu has a directory /snap, and /wal may be a disk for etcd's log. */
+  /**
+   * Ubuntu has a /snap directory, and /wal can be a dedicated disk for etcd's WAL.
+   */
   @Test
-  void shouldNotTakeAWholeHostForAMembersDirectory() {
+  void doesNotTreatRootAsMemberDirectory() {
     assertThat(EtcdDirectory.isMember(Path.of("/"), true, true)).isFalse();
     assertThat(EtcdDirectory.isMember(Path.of("/x"), true, true)).isTrue();
   }
 
   @Test
-  void shouldNotLetTwoRunsMeasureEachOther() throws Exception {
+  void rejectsSecondRunInSameDirectory() throws Exception {
     try (Workspace first = Workspace.open(directory)) {
       assertThat(refusal(directory))
           .isEqualTo(
@@ -125,7 +127,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void allowsOneRunBesideTheSidecarsProbe() throws Exception {
+  void allowsOneRunAlongsideTheSidecarProbe() throws Exception {
     try (Workspace probe = Workspace.openShared(directory, true, Set.of())) {
       try (Workspace run = Workspace.open(directory)) {
         assertThat(run.notices()).isEmpty();
@@ -137,7 +139,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldRemoveWhatAKilledRunLeftAndName() throws Exception {
+  void removesAndReportsWorkspaceOfKilledRun() throws Exception {
     Path left =
         Files.createDirectories(directory.resolve(".etcd-probe-4711-0badcafe/wal")).getParent();
     Files.writeString(left.resolve("db"), "x");
@@ -152,7 +154,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNotRemoveAnybodysFileFromALeftover() throws Exception {
+  void keepsUnknownFilesInLeftoverWorkspace() throws Exception {
     Path left =
         Files.createDirectories(directory.resolve(".etcd-probe-4711-0badcafe/wal")).getParent();
     Files.writeString(left.resolve("wal/thesis.txt"), "years of work");
@@ -169,7 +171,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNotTouchALeftoverThatIsALinkOrStillInUse() throws Exception {
+  void keepsLeftoverThatIsSymlinkOrStillLocked() throws Exception {
     Path outside = Files.createDirectories(directory.resolve("outside/wal")).getParent();
     Files.writeString(outside.resolve("db"), "x");
     Files.createSymbolicLink(directory.resolve(".etcd-probe-1-00000001"), outside);
@@ -183,7 +185,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldMakeNothingAnyMoreOnceItsFilesAreRemoved() throws Exception {
+  void rejectsNewFilesAfterRemoval() throws Exception {
     Workspace workspace = Workspace.open(directory);
     workspace.wal().create("0.tmp", Set.of()).close();
 
@@ -197,7 +199,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNotRemoveAFileThatSomebodyPutInThePlaceOfOurs() throws Exception {
+  void keepsFileThatAnotherProcessReplaced() throws Exception {
     Workspace workspace = Workspace.open(directory);
     Path home = directory.resolve(workspace.name());
     workspace.wal().create("0.tmp", Set.of()).close();
@@ -205,7 +207,7 @@ class WorkspaceTest {
     workspace.wal().rename("1.tmp", "new.tmp");
     assertThat(workspace.wal().holds("new.tmp")).isTrue();
     assertThat(workspace.displaced()).isNull();
-    // The new file may well have the same inode number.
+    // The new file is likely to reuse the inode number of the deleted file.
     Files.delete(home.resolve("wal/0.tmp"));
     Files.writeString(home.resolve("wal/0.tmp"), "precious");
 
@@ -220,7 +222,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNoticeThatItOrItsDirectoryIsNoLongerInItsPlace() throws Exception {
+  void detectsMovedOrReplacedWorkspaceAndDirectory() throws Exception {
     Path measured = Files.createDirectory(directory.resolve("measured"));
     try (Workspace workspace = Workspace.open(measured)) {
       Path home = measured.resolve(workspace.name());
@@ -241,7 +243,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldSayWhatItLeavesBecauseItIsNotOurs() throws Exception {
+  void reportsAndKeepsFilesItDidNotCreate() throws Exception {
     Workspace workspace = Workspace.open(directory);
     Path foreign = Files.writeString(directory.resolve(workspace.name()).resolve("note"), "mine");
 
@@ -252,7 +254,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNotMindThatTheDirectoryDisappeared() throws Exception {
+  void reportsNoErrorWhenWorkspaceIsAlreadyDeleted() throws Exception {
     Workspace workspace = Workspace.open(directory);
     workspace.wal().create("0.tmp", Set.of()).close();
     try (var tree = Files.walk(directory.resolve(workspace.name()))) {
@@ -266,7 +268,7 @@ class WorkspaceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"../escape", "/etc/passwd", "thesis.txt", "", "..", "db/x"})
-  void shouldOnlyMakeFilesOfKnownNames(String name) throws Exception {
+  void createsOnlyFilesWithKnownNames(String name) throws Exception {
     try (Workspace workspace = Workspace.open(directory)) {
       assertThatThrownBy(() -> workspace.root().create(name, Set.of()))
           .isInstanceOf(IllegalArgumentException.class);
@@ -274,7 +276,7 @@ class WorkspaceTest {
   }
 
   @Test
-  void shouldNotFollowALinkThatSomebodyPutInItsPlace() throws Exception {
+  void doesNotFollowSymlinkPlacedAtWorkspaceFileName() throws Exception {
     Path target = Files.writeString(directory.resolve("target"), "precious");
     try (Workspace workspace = Workspace.open(directory)) {
       Files.createSymbolicLink(directory.resolve(workspace.name()).resolve("db"), target);

@@ -4,39 +4,27 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Credentials and trusted CAs for a cluster. Files are PEM. Keys are PKCS#8, PKCS#1 or SEC 1,
- * without a passphrase. {@link Credentials} hold the content of the files and follow their
- * rotation.
+ * Holds the credentials and trusted CAs for a cluster. Files are in PEM format. Keys are PKCS#8, PKCS#1 or SEC 1, without a passphrase. {@link Credentials} loads the files and reloads them when they are rotated.
  *
- * <p>If the cluster has authentication on, the probe needs a user: by password, or by the common
- * name of its client certificate if members run with {@code --client-cert-auth}. The user's role
- * needs at least
+ * <p>If authentication is enabled, the probe needs a user. It authenticates with a password, or with the common name of its client certificate if the members run with {@code --client-cert-auth}. The user's role needs at least these permissions:
  *
  * <ul>
- *   <li>canary put and reads: {@code readwrite} on the canary key's prefix, and no other
- *       permission. {@code etcdctl role grant-permission probe --prefix=true readwrite
- *       /etcd-probe/}
- *   <li>alarms and member list: no permission. The releases of March 2026 (3.5.28 and its siblings,
- *       GHSA-q8m4-xhhv-38mg) require {@code root}. Later ones require any user (etcd pull request
- *       21538). Earlier ones require not even a user.
- *   <li>status: no permission. 3.4.42 to 3.4.45, 3.5.28 to 3.5.31 and 3.6.0 to 3.6.11 require
- *       {@code root}. From 3.5.32, 3.6.12 and 3.7.0 on, any user will do (etcd pull requests 21666
- *       and 21811). Before 3.4.42 and 3.5.28, not even a user is required.
+ * <li>Canary put and reads need only {@code readwrite} on the prefix of the canary key: {@code etcdctl role grant-permission probe --prefix=true readwrite /etcd-probe/}
+ * <li>Alarms and the member list need no permission, except in the releases of March 2026 (3.5.28 and the matching releases of other branches, GHSA-q8m4-xhhv-38mg), which require {@code root}. Later releases accept any user (etcd pull request 21538). Earlier releases require no user.
+ * <li>Status needs no permission, except in 3.4.42 to 3.4.45, 3.5.28 to 3.5.31 and 3.6.0 to 3.6.11, which require {@code root}. Starting with 3.5.32, 3.6.12 and 3.7.0, any user is accepted (etcd pull requests 21666 and 21811). Releases before 3.4.42 and 3.5.28 require no user.
  * </ul>
  *
- * <p>Data that a release refuses stays unknown. A refusal is not a problem of the member.
+ * <p>If a release denies a request, the data is reported as unknown. A denied request does not count as a problem of the member.
  *
- * <p>None of this is needed if authentication is off, which is how Kubernetes runs etcd. There, a
- * client certificate signed by the member's {@code --trusted-ca-file} has all rights.
+ * <p>None of this is needed if authentication is disabled, which is how Kubernetes runs etcd. In that case, a client certificate signed by the member's {@code --trusted-ca-file} has full access.
  *
- * @param trustedCa CA certificates for the members', or null for those of the JDK
+ * @param trustedCa the CA certificates that verify the members' certificates, or null to use the JDK's trust store
  * @param certificate the client certificate with its chain, or null
  * @param key the client key, or null
- * @param serverName the name that the members' certificates must hold, or null for the endpoint's
- * @param user or null
- * @param password the user's, or null
- * @param passwordFile file whose first line is the user's password, instead of {@code password}; or
- *     null
+ * @param serverName the name that the members' certificates must contain, or null to use the host of the endpoint
+ * @param user the etcd user name, or null
+ * @param password the user's password, or null
+ * @param passwordFile a file with the password in its first line, as an alternative to {@code password}, or null
  * @param opener opens the CA, certificate and key files
  * @param verifiesServer false to accept any server certificate
  */
@@ -51,10 +39,14 @@ public record Access(
     FileOpener opener,
     boolean verifiesServer) {
 
-  /** No certificate and no user, and the CAs that the JDK trusts. */
+  /**
+   * The default settings, which use no client certificate and no user, and trust the JDK's CAs.
+   */
   public static final Access PLAIN = new Access(null, null, null, null, null, null);
 
-  /** With files that the user named. */
+  /**
+   * Creates settings for files that the user specified, which are opened with {@link FileOpener#PLAIN}.
+   */
   public Access(
       @Nullable Path trustedCa,
       @Nullable Path certificate,
@@ -66,7 +58,9 @@ public record Access(
     this(trustedCa, certificate, key, serverName, user, password, passwordFile, FileOpener.PLAIN);
   }
 
-  /** Creates an access that verifies the server's certificate. */
+  /**
+   * Creates settings that verify the server's certificate.
+   */
   public Access(
       @Nullable Path trustedCa,
       @Nullable Path certificate,
@@ -79,7 +73,9 @@ public record Access(
     this(trustedCa, certificate, key, serverName, user, password, passwordFile, opener, true);
   }
 
-  /** With a password that does not change. */
+  /**
+   * Creates settings with a fixed password instead of a password file.
+   */
   public Access(
       @Nullable Path trustedCa,
       @Nullable Path certificate,
@@ -90,7 +86,9 @@ public record Access(
     this(trustedCa, certificate, key, serverName, user, password, null);
   }
 
-  /** The certificates alone, for a server that is not etcd: it must not get the password. */
+  /**
+   * Returns a copy with only the certificates. Use it for servers other than etcd, which must not receive the password.
+   */
   public Access certificates() {
     return new Access(trustedCa, certificate, key, null, null, null, null, opener, verifiesServer);
   }
@@ -120,7 +118,9 @@ public record Access(
     }
   }
 
-  /** Without the password. */
+  /**
+   * Returns a description that omits the password.
+   */
   @Override
   public String toString() {
     return "Access[trustedCa="

@@ -6,8 +6,7 @@ import java.security.cert.CertificateNotYetValidException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user's settings for access to a cluster cannot be used. The message is one line with the
- * reason.
+ * Signals that the settings for connecting to a cluster are unusable. The message gives the reason in one line.
  */
 public final class AccessException extends Exception {
 
@@ -22,8 +21,7 @@ public final class AccessException extends Exception {
   }
 
   /**
-   * Whether it may pass without a change of the settings: a file does not exist yet, the clock is
-   * not set yet, or the certificate is about to be renewed.
+   * Returns whether the error may go away without a change to the settings. This is the case if a file does not exist yet, the clock is not set yet, or an expired certificate is about to be renewed.
    */
   boolean passes() {
     return getCause() instanceof NoSuchFileException

@@ -2,7 +2,9 @@ package io.etcdprobe.watch.client.access;
 
 import org.jspecify.annotations.Nullable;
 
-/** The contents of the files of an {@link Access}, except the password file. */
+/**
+ * Holds the contents of the files of an {@link Access}, except the password file.
+ */
 record AccessFiles(
     @Nullable SecretFile trustedCa, @Nullable SecretFile certificate, @Nullable SecretFile key) {
 

@@ -23,10 +23,9 @@ final class CertificatePaths {
   private CertificatePaths() {}
 
   /**
-   * Returns a certificate and its CAs, up to the first trusted one. If a CA was renewed with the
-   * same key, the copy that expires last counts.
+   * Returns a certificate and its CAs, up to the first trusted CA. If a CA was renewed with the same key, the copy that expires last is used.
    *
-   * @param presented the certificate and the CAs that came with it; not empty
+   * @param presented the certificate and the CAs that came with it; must not be empty
    */
   static List<Certificate> of(List<X509Certificate> presented, List<X509Certificate> trusted) {
     List<X509Certificate> path = new ArrayList<>(List.of(presented.getFirst()));

@@ -9,13 +9,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The URL at which a member serves clients: a scheme, a host and optionally a port. Not parsed by
- * {@link URI}, which finds no host if the name has an underscore, and Docker Compose makes such
- * names ({@code http://etcd_2:2379}).
+ * Represents the URL at which a member serves clients: a scheme, a host and an optional port. {@link URI} is not used for parsing because it does not recognize host names with an underscore, which Docker Compose generates ({@code http://etcd_2:2379}).
  *
  * @param secure whether the connection is encrypted
- * @param host a name, or an IPv4 or IPv6 address without brackets
- * @param port 1 to 65535; the default of the scheme if the URL has none
+ * @param host a host name, or an IPv4 or IPv6 address without brackets
+ * @param port the port, from 1 to 65535; the scheme's default if the URL has no port
  */
 public record ClientUrl(boolean secure, String host, int port) {
 
@@ -36,10 +34,10 @@ public record ClientUrl(boolean secure, String host, int port) {
   private static final int HTTPS = 443;
 
   /**
-   * Returns why an advertised URL cannot be used.
+   * Returns the reason why an advertised URL cannot be used.
    *
-   * @param url as in the member list; any text
-   * @return a phrase to follow the URL and a colon; null if the URL can be used
+   * @param url a URL from the member list, which may be any text
+   * @return a phrase to print after the URL and a colon, or null if the URL can be used
    */
   public static @Nullable String unusable(String url) {
     try {
@@ -53,20 +51,18 @@ public record ClientUrl(boolean secure, String host, int port) {
   }
 
   /**
-   * Reads an endpoint that a user gave or that is not {@link #unusable}.
+   * Parses an endpoint that the user specified or that passed the {@link #unusable} check.
    *
-   * @throws IllegalArgumentException if it is not a client URL; the message gives the reason and
-   *     the endpoint, without a password
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message contains the reason and the endpoint, without any password.
    */
   public static ClientUrl of(URI endpoint) {
     return of(endpoint.toString());
   }
 
   /**
-   * Reads a URL.
+   * Parses a client URL.
    *
-   * @throws IllegalArgumentException if it is not a client URL; the message gives the reason and
-   *     the URL, without a password
+   * @throws IllegalArgumentException if the text is not a client URL. The message contains the reason and the URL, without any password.
    */
   public static ClientUrl of(String url) {
     try {
@@ -161,22 +157,30 @@ public record ClientUrl(boolean secure, String host, int port) {
     }
   }
 
-  /** Whether the host is an address, not a name. */
+  /**
+   * Returns whether the host is an IP address rather than a name.
+   */
   public boolean numeric() {
     return host.indexOf(':') >= 0 || IPV4.matcher(host).matches();
   }
 
-  /** Whether the host is the wildcard address: 0.0.0.0 or [::]. */
+  /**
+   * Returns whether the host is the wildcard address, 0.0.0.0 or [::].
+   */
   private boolean unspecified() {
     return numeric() && InetAddress.ofLiteral(host).isAnyLocalAddress();
   }
 
-  /** {@code 10.0.0.1:2379}, {@code [::1]:2379}. */
+  /**
+   * Returns the host and port, such as {@code 10.0.0.1:2379} or {@code [::1]:2379}.
+   */
   public String authority() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** {@code https://[::1]:2379}. */
+  /**
+   * Returns the full URL, such as {@code https://[::1]:2379}.
+   */
   @Override
   public String toString() {
     return (secure ? "https://" : "http://") + authority();

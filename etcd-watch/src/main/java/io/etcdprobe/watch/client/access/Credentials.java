@@ -12,22 +12,19 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of the files of an {@link Access}, reloaded when they change. Callers call {@link
- * #refresh} before each request, which reads the files again every few seconds. All members of a
- * cluster share one object.
+ * Loads the files of an {@link Access} and reloads them when they change. Call {@link #refresh} before each request. It rereads the files every few seconds. All members of a cluster share one instance.
  *
- * <p>Invalid files (half written, missing, a key of another certificate) are ignored: the old
- * content stays in use, and {@link #notices} has the reason until the files are valid again. Until
- * there is valid content, {@link #lacking} has the reason, and no request is possible.
+ * <p>A file is ignored if it is invalid, for example half written, missing, or the key of another certificate. The previous content then stays in use, and {@link #notices} reports the reason until the files are valid again. If the files have never been valid, no request is possible and {@link #lacking} returns the reason.
  */
 public final class Credentials {
 
-  /** Shortest time between two checks of the files. */
+  /**
+   * The minimum time between two checks of the files.
+   */
   static final long CHECK_NANOS = Duration.ofSeconds(3).toNanos();
 
   /**
-   * Certificate and key are written one after the other, so a single check with a mismatch is not
-   * reported.
+   * The number of consecutive failed checks before a problem is reported. A single mismatch is normal during rotation, because the certificate and the key are written one after the other.
    */
   private static final int CHECKS_UNTIL_REPORTED = 2;
 
@@ -41,10 +38,12 @@ public final class Credentials {
   private volatile @Nullable String password;
   private volatile List<String> faults = List.of();
 
-  /** Why there is no valid content yet; null if there is. */
+  /**
+   * The reason why the files have not been loaded yet, or null once they are loaded.
+   */
   private volatile @Nullable ReadError lacking;
 
-  // Under the lock.
+  // These fields are guarded by the lock.
   private @Nullable AccessFiles files;
   private @Nullable SecretFile passwordFile;
   private int failedChecks;
@@ -71,17 +70,16 @@ public final class Credentials {
   }
 
   /**
-   * Reads the files.
+   * Loads the credential files.
    *
-   * @throws AccessException if they cannot be used
+   * @throws AccessException if the files cannot be used
    */
   public static Credentials of(Access access) throws AccessException {
     return of(access, System::nanoTime, InstantSource.system());
   }
 
   /**
-   * Reads the files, for a long-running process. It waits for a missing file and for a certificate
-   * that is not valid yet or expired; see {@link #lacking}.
+   * Loads the credential files for a long-running process. A missing file or a certificate outside its validity period does not cause an exception. Instead, {@link #lacking} returns the reason until the files become valid.
    *
    * @throws AccessException if the settings are wrong
    */
@@ -89,32 +87,35 @@ public final class Credentials {
     return awaited(access, System::nanoTime, InstantSource.system());
   }
 
-  /** The same with the caller's clocks. */
+  /**
+   * Loads the credential files for a long-running process, using the given clocks.
+   */
   static Credentials awaited(Access access, NanoClock clock, InstantSource dayTime)
       throws AccessException {
     return new Credentials(access, true, clock, dayTime);
   }
 
   /**
-   * Reads the files, with the caller's clocks.
+   * Loads the credential files, using the given clocks.
    *
-   * @param clock for the time between two checks
-   * @param dayTime for the expiry of certificates
-   * @throws AccessException if they cannot be used
+   * @param clock measures the time between two checks of the files
+   * @param dayTime the wall clock, used to check certificate expiry
+   * @throws AccessException if the files cannot be used
    */
   public static Credentials of(Access access, NanoClock clock, InstantSource dayTime)
       throws AccessException {
     return new Credentials(access, false, clock, dayTime);
   }
 
-  /** TLS for HTTP; a new object after a change of the certificate, the key or the CA. */
+  /**
+   * Returns the TLS context for HTTP. A new instance is returned after the certificate, the key or the CA has changed.
+   */
   public SSLContext sslContext() {
     return identity.http();
   }
 
   /**
-   * Present problems with the files, a line each: an invalid file with the reason, or an expired
-   * client certificate.
+   * Returns the current problems with the files, one line each. A problem is an invalid file or an expired client certificate.
    */
   public List<String> notices() {
     refresh();
@@ -127,8 +128,7 @@ public final class Credentials {
   }
 
   /**
-   * Why no request is possible yet, as the files were never valid; null if requests are possible.
-   * Checks the files again if due.
+   * Returns the error that blocks all requests because the files have never been valid, or null if requests are possible. Rereads the files if a check is due.
    */
   public @Nullable ReadError lacking() {
     if (lacking != null) {
@@ -137,12 +137,16 @@ public final class Credentials {
     return lacking;
   }
 
-  /** When the client certificate expires; null without one. */
+  /**
+   * Returns the expiry time of the client certificate, or null if there is no certificate.
+   */
   public @Nullable Instant certificateEnd() {
     return identity.end();
   }
 
-  /** Adds the problems with the files to an error that they may have caused. */
+  /**
+   * Appends any problems with the credential files to a TLS or authentication error, because they may have caused it.
+   */
   public ReadError explained(ReadError error) {
     boolean concerned =
         switch (error.kind()) {
@@ -176,12 +180,16 @@ public final class Credentials {
     return identity;
   }
 
-  /** The user's password; null without a user. */
+  /**
+   * Returns the user's password, or null if no user is configured.
+   */
   public @Nullable String password() {
     return password;
   }
 
-  /** Reads the password again at once, after the known one was refused. */
+  /**
+   * Rereads the files immediately and returns the password. Call this after the cached password was rejected.
+   */
   public @Nullable String passwordNow() {
     checking.lock();
     try {
@@ -193,8 +201,7 @@ public final class Credentials {
   }
 
   /**
-   * Checks the files if due. Of several concurrent callers, one reads; the others continue with the
-   * old content.
+   * Rereads the files if a check is due. If several threads call this at once, one reads the files and the others continue with the previous content.
    */
   public void refresh() {
     if (clock.nanoTime() - checkedAt < CHECK_NANOS || !checking.tryLock()) {

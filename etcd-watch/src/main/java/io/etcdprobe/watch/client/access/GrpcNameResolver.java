@@ -14,8 +14,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves one member's host for gRPC. gRPC's own resolver accepts neither a name with an
- * underscore nor an IPv6 address as URLs have it.
+ * Resolves the host of one member for gRPC. gRPC's built-in resolver rejects names with an underscore and IPv6 addresses in URL notation.
  */
 public final class GrpcNameResolver extends NameResolver.Factory {
 
@@ -25,7 +24,9 @@ public final class GrpcNameResolver extends NameResolver.Factory {
   private volatile int count = 1;
 
   /**
-   * @param blocking runs name lookups
+   * Creates a resolver factory for the host of a URL.
+   *
+   * @param blocking runs the blocking name lookups
    */
   public GrpcNameResolver(ClientUrl url, NameService names, Executor blocking) {
     this.url = url;
@@ -33,7 +34,9 @@ public final class GrpcNameResolver extends NameResolver.Factory {
     this.blocking = blocking;
   }
 
-  /** The number of addresses of the last lookup, at least one. */
+  /**
+   * Returns the number of addresses that the last lookup found, which is at least one.
+   */
   public int count() {
     return count;
   }
@@ -67,8 +70,7 @@ public final class GrpcNameResolver extends NameResolver.Factory {
   }
 
   /**
-   * The resolver of one channel. All but {@link #resolve} runs in the channel's synchronization
-   * context.
+   * Resolves the host for one channel. All methods except {@link #resolve} run in the channel's synchronization context.
    */
   private final class Resolver extends NameResolver {
 

@@ -11,8 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a member's host. A lookup cannot be cancelled, so it runs on a separate thread, one at a
- * time.
+ * Resolves the host of a member. A lookup cannot be canceled, so lookups run on a separate thread, one at a time.
  */
 public final class HostResolver {
 
@@ -27,10 +26,9 @@ public final class HostResolver {
   }
 
   /**
-   * The host's addresses, at least one. The address that {@linkplain #answered answered} last comes
-   * first; the others follow in the name service's order.
+   * Returns the host's addresses, at least one. The address that most recently {@linkplain #answered accepted a connection} comes first. The others keep the order of the name service.
    *
-   * @throws UnknownHostException if it has none
+   * @throws UnknownHostException if the host has no address
    * @throws TimeoutException if the lookup takes too long
    */
   public List<InetAddress> addresses(long nanosLeft)
@@ -49,7 +47,9 @@ public final class HostResolver {
     return ordered;
   }
 
-  /** Records a connection to this address. */
+  /**
+   * Records that this address accepted a connection, so that it is tried first next time.
+   */
   public void answered(InetAddress address) {
     answered = address;
   }
@@ -71,9 +71,9 @@ public final class HostResolver {
     if (lookUp == null || lookUp.isDone()) {
       lookUp = new CompletableFuture<>();
       CompletableFuture<List<InetAddress>> lookup = lookUp;
-      // The system's resolver would hold up all virtual threads.
+      // Use a platform thread, because the system resolver would block all virtual threads.
       Thread.ofPlatform().daemon().name("etcd-probe-name").start(() -> resolve(lookup));
-      underWay = lookUp; // only after the start, which the machine may refuse
+      underWay = lookUp; // Set last, because starting the thread may fail.
     }
     return lookUp;
   }

@@ -27,12 +27,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed files of an {@link Access}: the client certificate with its key, and the trusted CAs.
- * Immutable: changed files make a new identity.
+ * Holds the parsed files of an {@link Access}: the client certificate, its key and the trusted CAs. An identity is immutable, so a new one is created when the files change.
  */
 public final class Identity {
 
-  /** Without a certificate and trusted CAs, so that no connection is possible. */
+  /**
+   * A placeholder with no certificate and no trusted CAs, so every TLS connection fails.
+   */
   static final Identity NONE = new Identity();
 
   private static final String CERTIFICATE = "CERTIFICATE";
@@ -44,7 +45,7 @@ public final class Identity {
   private final List<X509Certificate> authorities;
   private final List<Certificate> ownPath;
 
-  // Null until a connection needs it: the CAs that the JDK trusts take a megabyte.
+  // Created on first use, because the JDK's trusted CAs take a megabyte of memory.
   private @Nullable X509ExtendedTrustManager trusted;
   private @Nullable SSLContext http;
   private @Nullable SslContext grpc;
@@ -79,14 +80,18 @@ public final class Identity {
   }
 
   /**
-   * @param access says how to verify the members' certificates
-   * @throws AccessException if a file cannot be used; the message has the file and the reason
+   * Parses the certificate, key and CA files.
+   *
+   * @param access specifies how to verify the members' certificates
+   * @throws AccessException if a file cannot be used. The message names the file and the reason.
    */
   static Identity of(AccessFiles files, Access access) throws AccessException {
     return new Identity(files, access);
   }
 
-  /** When the client certificate expires; null without one. */
+  /**
+   * Returns the expiry time of the client certificate, or null if there is no certificate.
+   */
   @Nullable Instant end() {
     return end;
   }
@@ -101,7 +106,9 @@ public final class Identity {
     return CertificatePaths.of(presented, authorities);
   }
 
-  /** TLS for HTTP. */
+  /**
+   * Returns the TLS context for HTTP.
+   */
   synchronized SSLContext http() {
     if (http == null) {
       http = makeHttp();
@@ -109,7 +116,9 @@ public final class Identity {
     return http;
   }
 
-  /** TLS for gRPC, with HTTP/2 announced in the handshake. */
+  /**
+   * Returns the TLS context for gRPC, which negotiates HTTP/2 in the handshake.
+   */
   public synchronized SslContext grpc() {
     if (grpc == null) {
       grpc = makeGrpc();
@@ -176,7 +185,9 @@ public final class Identity {
   }
 
   /**
-   * @param store of CAs, or null for those that the JDK trusts
+   * Creates a trust manager for the given CAs.
+   *
+   * @param store the CAs to trust, or null to use the JDK's trust store
    */
   private static X509ExtendedTrustManager trusting(@Nullable KeyStore store) {
     try {

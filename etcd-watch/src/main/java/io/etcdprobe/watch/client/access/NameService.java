@@ -4,18 +4,22 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/** Resolves host names. A lookup may take long and cannot be cancelled. */
+/**
+ * Resolves host names. A lookup may be slow and cannot be canceled.
+ */
 @FunctionalInterface
 public interface NameService {
 
-  /** The operating system's resolver. The addresses keep its order. */
+  /**
+   * The operating system's resolver. Addresses are returned in the order that the system provides.
+   */
   NameService SYSTEM = host -> List.of(InetAddress.getAllByName(host));
 
   /**
-   * All addresses of a host.
+   * Returns all addresses of a host.
    *
-   * @return at least one, in the order in which they should be tried
-   * @throws UnknownHostException if it has none
+   * @return at least one address, in the order in which they should be tried
+   * @throws UnknownHostException if the host has no address
    */
   List<InetAddress> addresses(String host) throws UnknownHostException;
 }

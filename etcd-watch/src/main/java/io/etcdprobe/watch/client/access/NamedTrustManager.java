@@ -14,13 +14,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trusts the same certificates as another trust manager. It verifies the host name itself in the
- * two cases that the JDK does not support: a given server name instead of the endpoint's, and an
- * endpoint's name with an underscore. It looks for names in subjectAltName only, as Go does.
+ * Wraps a trust manager and verifies the host name in two cases that the JDK does not support: a configured server name that overrides the endpoint's host, and a host name with an underscore. Like Go, it matches names only against subjectAltName.
  */
 final class NamedTrustManager extends X509ExtendedTrustManager {
 
-  // RFC 5280, GeneralName
+  // The GeneralName types from RFC 5280.
   private static final Integer DNS = 2;
   private static final Integer IP = 7;
 
@@ -28,14 +26,18 @@ final class NamedTrustManager extends X509ExtendedTrustManager {
   private final @Nullable String serverName;
 
   /**
-   * @param serverName that certificates must hold, or null for the endpoint's host
+   * Wraps a trust manager.
+   *
+   * @param serverName the name that certificates must contain, or null to use the endpoint's host
    */
   NamedTrustManager(X509ExtendedTrustManager trusted, @Nullable String serverName) {
     this.trusted = trusted;
     this.serverName = serverName;
   }
 
-  /** The name to verify here; null if the JDK verifies it. */
+  /**
+   * Returns the host name that this class must verify, or null if the JDK verifies it.
+   */
   private @Nullable String name(@Nullable SSLSession handshake) {
     if (serverName != null) {
       return serverName;
@@ -61,7 +63,9 @@ final class NamedTrustManager extends X509ExtendedTrustManager {
     return IP.equals(generalName.get(0)) && ipMatches(value, name);
   }
 
-  /** A wildcard stands for the whole first label (RFC 6125). */
+  /**
+   * Returns whether a name matches a certificate's DNS pattern. A wildcard matches the whole first label (RFC 6125).
+   */
   private static boolean dnsMatches(String pattern, String name) {
     int dot = name.indexOf('.');
     return pattern.equals(name)

@@ -7,10 +7,14 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** A PEM file. Error messages have its path. */
+/**
+ * Parses a PEM file and includes its path in error messages.
+ */
 record PemFile(SecretFile file) {
 
-  /** Its blocks in their order; at least one. */
+  /**
+   * Returns the PEM blocks in file order. There is at least one.
+   */
   List<PemText.Block> blocks() throws AccessException {
     try {
       return PemText.blocks(file.text());
@@ -19,7 +23,9 @@ record PemFile(SecretFile file) {
     }
   }
 
-  /** The contents of a block. */
+  /**
+   * Returns the decoded bytes of a PEM block.
+   */
   byte[] decode(PemText.Block block) throws AccessException {
     try {
       return block.decode();
@@ -28,7 +34,9 @@ record PemFile(SecretFile file) {
     }
   }
 
-  /** The certificate's private key. */
+  /**
+   * Returns the private key that matches the given certificate.
+   */
   PrivateKey key(X509Certificate certificate) throws AccessException {
     try {
       return PemKey.read(file.text(), certificate.getPublicKey());

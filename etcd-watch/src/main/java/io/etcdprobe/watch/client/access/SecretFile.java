@@ -10,17 +10,18 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of the user's and its content when it was read. Two are equal if their content is equal.
- * So a change is detected however the file was replaced.
+ * Holds a credential file and its content at the time it was read. Equality compares the content, so a change is detected no matter how the file was replaced.
  *
- * @param what its purpose, for messages: "the CA file"
- * @param path may lead over symbolic links, which Kubernetes changes to rotate a secret
- * @param text its bytes as Latin-1
- * @param opener opens it again
+ * @param what the purpose of the file, used in messages, such as "the CA file"
+ * @param path the path, which may contain symbolic links that Kubernetes changes to rotate a secret
+ * @param text the bytes of the file, decoded as Latin-1
+ * @param opener opens the file when it is reread
  */
 record SecretFile(String what, Path path, String text, FileOpener opener) {
 
-  /** Largest file. All CAs of a system take about 200 KB. */
+  /**
+   * The file size limit. A bundle of all system CAs is about 200 KB.
+   */
   private static final int MAX_BYTES = 4 << 20;
 
   static @Nullable SecretFile readIfGiven(String what, @Nullable Path path, FileOpener opener)
@@ -32,7 +33,9 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     return new SecretFile(what, path, textOf(what, path, opener), opener);
   }
 
-  /** Reads the file again. A pipe gives its content only once, so it is not read again. */
+  /**
+   * Rereads the file. A pipe is not reread, because it delivers its content only once.
+   */
   SecretFile again() throws AccessException {
     return Files.exists(path) && !Files.isRegularFile(path) ? this : read(what, path, opener);
   }
@@ -53,12 +56,16 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     }
   }
 
-  /** The content as UTF-8. */
+  /**
+   * Returns the content decoded as UTF-8.
+   */
   String utf8() {
     return new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
-  /** An exception with its path and the problem. */
+  /**
+   * Creates an exception that names this file and the problem.
+   */
   AccessException fault(String problem, @Nullable Throwable cause) {
     return fault(what, path, problem, cause);
   }
@@ -68,7 +75,9 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     return new AccessException(what + " " + path + " " + problem, cause);
   }
 
-  /** Without the content. */
+  /**
+   * Returns the purpose and path of the file, but never its content.
+   */
   @Override
   public String toString() {
     return what + " " + path;

@@ -10,18 +10,17 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Explains a failed TLS handshake to the user. JSSE has exception types for some reasons; others
- * are recognised by their message (sun.security.ssl). Unknown messages are passed on.
+ * Explains a failed TLS handshake to the user. JSSE has exception types for some causes. Other causes are recognized by their message text (sun.security.ssl), and unknown messages are passed through.
  */
 public final class TlsFault {
 
   private TlsFault() {}
 
   /**
-   * One line for the user.
+   * Returns a one-line explanation of a failed handshake.
    *
-   * @param host the name that the certificate should hold
-   * @param causes of the failure, outermost first
+   * @param host the name that the certificate should contain
+   * @param causes the exception chain, outermost first
    */
   public static String explain(String host, List<Throwable> causes) {
     if (any(causes, CertificateExpiredException.class)) {
@@ -65,7 +64,8 @@ public final class TlsFault {
         || mentions(causes, "connection reset")
         || mentions(causes, "terminated the handshake")
         || mentions(causes, "received no bytes")) {
-      // Its alert was lost: the member closed the connection while the probe was still writing.
+      // The TLS alert was lost, because the member closed the connection while the probe was still
+      // writing.
       return "the member aborted the TLS handshake ("
           + reason(causes)
           + "). Check the client certificate (--cert and --key)";

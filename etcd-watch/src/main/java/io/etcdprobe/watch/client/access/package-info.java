@@ -1,9 +1,7 @@
 /**
- * Access to members: client URLs and host names; certificates, keys and passwords, with their
- * rotation; and explanations of failed TLS handshakes.
+ * Provides what is needed to connect to members: client URLs, name resolution, and certificates, keys and passwords that can be rotated. Also explains failed TLS handshakes.
  *
- * <p>Used by {@link io.etcdprobe.watch.client.http} and {@link io.etcdprobe.watch.client.grpc}. It
- * opens no connections.
+ * <p>This package opens no connections. It is used by {@link io.etcdprobe.watch.client.http} and {@link io.etcdprobe.watch.client.grpc}.
  */
 @NullMarked
 package io.etcdprobe.watch.client.access;

@@ -19,9 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probe's authentication token at one member. It is requested only when a call needs it:
- * authentication takes a quorum and, for the password's hash, much processor time, and many calls
- * need no token.
+ * Manages the probe's authentication token for one member. The token is requested only when a call needs it. Many calls need no token, and authentication requires a quorum and a lot of CPU time to hash the password.
  */
 final class AuthToken {
 
@@ -30,8 +28,7 @@ final class AuthToken {
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
   /**
-   * Time until a refused password is tried again, as each attempt costs the member a hash. A new
-   * password in the file is tried at once.
+   * The delay before a rejected password is tried again, because the member must hash it on every attempt. A new password in the file is tried immediately.
    */
   private static final long REFUSAL_HOLDS_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -40,7 +37,7 @@ final class AuthToken {
 
   private volatile String token = "";
 
-  // Under the lock.
+  // These fields are guarded by the lock.
   private @Nullable Status refusal;
   private @Nullable String refusedPassword;
   private long refusedAt;
@@ -49,12 +46,16 @@ final class AuthToken {
     this.credentials = credentials;
   }
 
-  /** The token; empty without authentication. */
+  /**
+   * Returns the current token, or an empty string if the probe has not authenticated.
+   */
   String token() {
     return token;
   }
 
-  /** Whether a new token would help after this answer to a call with the used token. */
+  /**
+   * Returns whether a call that failed with this status could succeed with a new token.
+   */
   boolean helps(Status answer, String used) {
     return credentials.access().user() != null
         && switch (answer.getCode()) {
@@ -66,10 +67,9 @@ final class AuthToken {
   }
 
   /**
-   * Returns a token other than the refused one. Of several concurrent callers, only one requests
-   * it.
+   * Returns a new token to replace the rejected one. If several threads call this at once, only one of them authenticates.
    *
-   * @throws StatusRuntimeException if the member returns none
+   * @throws StatusRuntimeException if the member does not return a token
    */
   String renew(Channel channel, String used, Deadline deadline) {
     if (!locked(deadline)) {
@@ -124,7 +124,9 @@ final class AuthToken {
     }
   }
 
-  /** The channel, with the token added to every call. */
+  /**
+   * Returns a channel that adds the token to every call.
+   */
   static Channel bearing(Channel channel, String token) {
     if (token.isEmpty()) {
       return channel;

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Opens channels to one member. */
 final class ChannelFactory {
 
-  /** Largest answer. A list of a thousand members is shorter. */
+  /**
+   * The response size limit, which is enough for a list of 1,000 members.
+   */
   private static final int MAX_ANSWER_BYTES = 1 << 20;
 
   private final ClientUrl url;
@@ -37,18 +39,24 @@ final class ChannelFactory {
     this.addresses = new GrpcNameResolver(url, names, threads.resolvers());
   }
 
-  /** Checks the credential files if due, so that {@link #identity} is current. */
+  /**
+   * Rereads the credential files if a check is due, so that {@link #identity} is up to date.
+   */
   void refresh() {
     credentials.refresh();
   }
 
-  /** The current identity; null without encryption. */
+  /**
+   * Returns the current TLS identity, or null if the endpoint does not use TLS.
+   */
   @Nullable Identity identity() {
     return url.secure() ? credentials.identity() : null;
   }
 
-  /** A new channel. It connects at its first call and does not retry. */
-  @SuppressWarnings("deprecation") // the other way is a registry that the whole process shares
+  /**
+   * Creates a channel that connects on its first call and does not retry calls.
+   */
+  @SuppressWarnings("deprecation") // The alternative is a process-wide registry.
   ManagedChannel open(@Nullable Identity identity) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget("etcd-probe:///member")
@@ -61,7 +69,8 @@ final class ChannelFactory {
             .disableServiceConfigLookUp()
             .proxyDetector(address -> null)
             .maxInboundMessageSize(MAX_ANSWER_BYTES)
-            // Without a fixed window size, gRPC sends a ping with every answer to find one.
+            // Without a fixed window size, gRPC sends a ping after every response to tune the
+            // window.
             .flowControlWindow(MAX_ANSWER_BYTES)
             .userAgent("etcd-probe");
     if (identity == null) {
@@ -71,7 +80,7 @@ final class ChannelFactory {
     if (serverName != null) {
       builder.overrideAuthority(authority(serverName));
     } else if (url.host().contains("_")) {
-      // With an underscore in the name, gRPC would parse the port as a part of it.
+      // If the host name contains an underscore, gRPC would parse the port as part of the name.
       builder.overrideAuthority(url.host());
     }
     return builder.sslContext(identity.grpc()).build();
@@ -83,7 +92,9 @@ final class ChannelFactory {
         : serverName;
   }
 
-  /** A connection whose timeout leaves time for the host's other addresses. */
+  /**
+   * Creates a socket channel. The timeout is divided among the host's addresses, so that all of them can be tried.
+   */
   private Channel connection() {
     NioSocketChannel channel = new NioSocketChannel();
     long millis = timeout.toMillis() / addresses.count();

@@ -3,22 +3,30 @@ package io.etcdprobe.watch.client.grpc;
 import io.grpc.Status;
 import java.util.Objects;
 
-/** Distinguishes etcd's errors with the same code by their text (api/v3rpc/rpctypes/error.go). */
+/**
+ * Identifies etcd errors by their text, because several share a gRPC status code (api/v3rpc/rpctypes/error.go).
+ */
 final class EtcdError {
 
   private EtcdError() {}
 
-  /** Whether the error comes from the member itself, not from a proxy or the network. */
+  /**
+   * Returns whether the error comes from the member itself rather than from a proxy or the network.
+   */
   static boolean ofMember(Status status) {
     return text(status).startsWith("etcdserver: ");
   }
 
-  /** Authentication is on, and there was no token. */
+  /**
+   * Returns whether the call failed because authentication is enabled and no token was sent.
+   */
   static boolean requiresUser(Status status) {
     return has(status, "user name is empty");
   }
 
-  /** Users or roles have changed since the token was issued. */
+  /**
+   * Returns whether the call failed because users or roles changed after the token was issued.
+   */
   static boolean outdatedUser(Status status) {
     return has(status, "revision of auth store is old");
   }
@@ -39,7 +47,9 @@ final class EtcdError {
     return has(status, "corrupt cluster");
   }
 
-  /** The member accepted the request but did not finish it in time. */
+  /**
+   * Returns whether the member accepted the request but did not finish it in time.
+   */
   static boolean timedOut(Status status) {
     return has(status, "request timed out");
   }

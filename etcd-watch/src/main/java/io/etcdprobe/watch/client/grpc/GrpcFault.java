@@ -27,10 +27,14 @@ import org.jspecify.annotations.Nullable;
 /** Explains a failed call to the user. */
 final class GrpcFault {
 
-  /** Longest chain of causes, as a chain may be circular. */
+  /**
+   * The maximum number of causes to follow, because an exception chain may be circular.
+   */
   private static final int MAX_CAUSES = 16;
 
-  /** The message of gRPC's HTTP/2 for the beginning of a TLS alert. */
+  /**
+   * The text in gRPC's HTTP/2 error message when the server responds with a TLS alert.
+   */
   private static final String TLS_ALERT = "first 5 bytes: 1503";
 
   private final ClientUrl endpoint;
@@ -52,10 +56,10 @@ final class GrpcFault {
   }
 
   /**
-   * Explains a missing answer.
+   * Returns an error that explains why a call failed.
    *
-   * @param method the called method, for example {@code etcdserverpb.Maintenance/Status}
-   * @param line the channel of the call
+   * @param method the gRPC method, for example {@code etcdserverpb.Maintenance/Status}
+   * @param line the channel that the call used
    */
   ReadError explain(String method, Status status, KeptChannel.Line line) {
     ReadError error =
@@ -202,7 +206,7 @@ final class GrpcFault {
     if (!closed || line.proven()) {
       return new ReadError(Kind.OTHER, "the connection was lost (" + reason(status, causes) + ")");
     }
-    // A proxy without a member behind it does the same, so this is not necessarily a TLS error.
+    // A proxy with no backend also closes the connection, so this is not necessarily a TLS error.
     return new ReadError(
         Kind.OTHER,
         endpoint.secure()
@@ -229,7 +233,9 @@ final class GrpcFault {
     return reason(status, List.of());
   }
 
-  /** The innermost message, which is usually the most precise. */
+  /**
+   * Returns the message of the innermost cause, which is usually the most precise.
+   */
   private static String reason(Status status, List<Throwable> causes) {
     for (Throwable cause : causes.reversed()) {
       String message = cause.getMessage();

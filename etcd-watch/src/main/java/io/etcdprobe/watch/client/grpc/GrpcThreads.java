@@ -10,19 +10,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of all members' connections. One serves the network. The others resolve names, which
- * may block: at most one for each member, and they end when there is nothing to resolve. All are
- * daemons whose names begin with {@code etcd-probe-grpc}. Close this after the members.
+ * Owns the threads that the connections to all members share. One thread handles network I/O. The others resolve names, which may block. There is at most one resolver thread per member, and it exits when idle. All are daemon threads whose names start with {@code etcd-probe-grpc}. Close this object after closing the member clients.
  *
- * <p>gRPC and Netty log every failure, although failures are normal here and part of the result. So
- * the main program must silence their loggers before it uses this package. If no SLF4J provider is
- * present, set {@code -Dslf4j.internal.verbosity=ERROR}. Set the level {@code OFF} for the loggers
- * {@code io.grpc} and {@code io.netty} of {@code java.util.logging}, and keep references to them,
- * as it forgets the levels of loggers without references.
+ * <p>gRPC and Netty log every failure, but here failures are normal and part of the result. The main program must therefore silence their loggers before it uses this package. If there is no SLF4J provider, set {@code -Dslf4j.internal.verbosity=ERROR}. In {@code java.util.logging}, set the loggers {@code io.grpc} and {@code io.netty} to {@code OFF}. Keep references to both, because an unreferenced logger loses its level.
  */
 public final class GrpcThreads implements AutoCloseable {
 
-  /** One is enough for about ten small answers a second for each member. */
+  /**
+   * The number of event loop threads. One is enough for about ten small responses per second per member.
+   */
   private static final int LOOPS = 1;
 
   private static final long RESOLVER_IDLE_SECONDS = 10;
@@ -49,7 +45,9 @@ public final class GrpcThreads implements AutoCloseable {
     return resolvers;
   }
 
-  /** Ends the threads. Waits a second at most. */
+  /**
+   * Stops the threads and waits up to 1s for them to exit.
+   */
   @Override
   public void close() {
     loops

@@ -22,14 +22,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The key behind {@code can-stop --hold}. Its lease deletes it when its time is over, and revoking
- * that lease releases it.
+ * Reads and writes the key that implements {@code can-stop --hold}. The key has a lease, so etcd deletes it when the hold expires. Revoking the lease releases the hold early.
  *
- * <p>The value has four lines: the member's ID, the end, the holder and the member's name.
+ * <p>The value has four lines: the member's ID, the expiry time, the holder and the member's name.
  */
 public final class HoldKey implements AutoCloseable {
 
-  /** Next to the key of the test writes, so that one role covers both. */
+  /**
+   * The name of the key. It has the same prefix as the key for test writes, so that one role covers both.
+   */
   public static final String KEY = "etcd-probe/hold";
 
   private static final ByteString NAME = MemberGrpc.bytes(KEY);
@@ -38,21 +39,25 @@ public final class HoldKey implements AutoCloseable {
   private final MemberGrpc member;
 
   /**
-   * The key as etcd stores it.
+   * Holds the state of the key in etcd.
    *
-   * @param lease the ID of its lease, 0 if it has none
-   * @param revision of its last change
+   * @param lease the ID of the key's lease, or 0 if it has none
+   * @param revision the revision at which the key was last modified
    */
   public record Entry(StopHold hold, long lease, long revision) {}
 
   /**
-   * @param member receives the requests, and is closed together with this
+   * Creates a client for the hold key.
+   *
+   * @param member the member that receives the requests. Closing this object closes it too.
    */
   public HoldKey(MemberGrpc member) {
     this.member = member;
   }
 
-  /** Makes a linearizable read of the key. */
+  /**
+   * Reads the key with a linearizable read.
+   */
   public ReadResult<Optional<Entry>> read() {
     return explained(
         "read",
@@ -62,7 +67,9 @@ public final class HoldKey implements AutoCloseable {
             answer -> answer.getKvsList().stream().findFirst().map(HoldKey::entry)));
   }
 
-  /** Creates a lease of this length, rounded down to seconds, and returns its ID. */
+  /**
+   * Creates a lease with the given TTL, rounded down to seconds, and returns its ID.
+   */
   public ReadResult<Long> grant(Duration time) {
     return explained(
         "written",
@@ -73,9 +80,9 @@ public final class HoldKey implements AutoCloseable {
   }
 
   /**
-   * Writes the key unless it has changed, and returns whether it did.
+   * Writes the key unless it changed after the given revision, and returns whether it was written.
    *
-   * @param revision of the entry to replace; 0 to create the key
+   * @param revision the revision of the entry to replace, or 0 to create the key
    */
   public ReadResult<Boolean> write(StopHold hold, long lease, long revision) {
     Compare unchanged =
@@ -133,7 +140,9 @@ public final class HoldKey implements AutoCloseable {
         new ReadError(error.kind(), "the key %s could not be %s: %s".formatted(KEY, done, why)));
   }
 
-  /** A value in another format counts as a hold for no member that never ends. */
+  /**
+   * Parses the stored key. A value in an unknown format is treated as a hold that names no member and never expires.
+   */
   private static Entry entry(KeyValue stored) {
     String[] lines = stored.getValue().toStringUtf8().split("\n", LINES);
     StopHold hold;

@@ -9,19 +9,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one channel to a member. A new one replaces it in three cases, in which gRPC alone would wait
- * too long:
+ * Keeps one channel to a member open. It replaces the channel in three cases in which gRPC would take too long to recover:
  *
  * <ul>
- *   <li>A connection attempt failed. gRPC waits up to two minutes before the next attempt, and
- *       answers with the old failure meanwhile.
- *   <li>No answer came for twice the timeout. The connection may be dead, with the kernel's next
- *       retransmission far off.
- *   <li>The credential files were rotated. The new channel takes over as soon as it is connected,
- *       so that no call waits for it, or as soon as it fails to connect in time.
+ * <li>A connection attempt failed. gRPC waits up to two minutes before the next attempt, and fails all calls with the old error until then.
+ * <li>No response arrived for twice the timeout. The connection may be dead, and the kernel may not retransmit for a long time.
+ * <li>The credential files were rotated. The old channel stays in use until the new one has connected, failed or timed out, so that no call has to wait for the new connection.
  * </ul>
  *
- * Calls that are under way on the old channel end at their deadline.
+ * <p>Calls in flight on the old channel can run until their deadline.
  */
 final class KeptChannel implements AutoCloseable {
 
@@ -33,7 +29,9 @@ final class KeptChannel implements AutoCloseable {
   private @Nullable Line next;
   private boolean closed;
 
-  /** A channel, with its latest answers and timeouts. */
+  /**
+   * Wraps a channel and tracks whether its calls get responses or time out.
+   */
   static final class Line {
 
     private final ManagedChannel channel;
@@ -56,18 +54,24 @@ final class KeptChannel implements AutoCloseable {
       return channel.getState(false) == ConnectivityState.READY;
     }
 
-    /** Whether it ever brought an answer. */
+    /**
+     * Returns whether this channel has ever received a response.
+     */
     synchronized boolean proven() {
       return proven;
     }
 
-    /** Records an answer of the member, also an error. */
+    /**
+     * Records a response from the member. An error response counts too.
+     */
     synchronized void answered() {
       proven = true;
       silent = false;
     }
 
-    /** Records a call without an answer in time. */
+    /**
+     * Records that a call timed out.
+     */
     synchronized void timedOut() {
       if (!silent) {
         silent = true;
@@ -95,9 +99,11 @@ final class KeptChannel implements AutoCloseable {
     return new Line(opening.open(identity), identity);
   }
 
-  /** The channel to use now. */
+  /**
+   * Returns the channel to use for the next call.
+   */
   Line line() {
-    // This reads files. It is outside the lock, so that no other call waits for it.
+    // This reads files, so it runs outside the lock to avoid blocking other calls.
     opening.refresh();
     return newest();
   }
@@ -148,7 +154,9 @@ final class KeptChannel implements AutoCloseable {
     }
   }
 
-  /** Cancels the calls under way. */
+  /**
+   * Closes the channel and cancels the calls in flight.
+   */
   @Override
   public synchronized void close() {
     closed = true;

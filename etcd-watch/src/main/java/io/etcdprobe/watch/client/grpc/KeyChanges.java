@@ -11,22 +11,24 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A message of a watch without the values: they are skipped while the message is read, so that no
- * object ever has one. Its changes go to a {@link Sink} one by one, because a message can have
- * hundreds of thousands.
+ * Represents a watch response without its values. The parser skips the values, so they are never stored in any object. It passes the events to a {@link Sink} one by one, because a response can contain hundreds of thousands.
  *
- * @param created whether the watch begins with this message
- * @param cancelled whether the member ends the watch
- * @param reason why it ends it; may be empty
+ * @param created whether this response confirms that the watch was created
+ * @param cancelled whether the member canceled the watch
+ * @param reason the reason for the cancellation, which may be empty
  */
 record KeyChanges(boolean created, boolean cancelled, String reason) {
 
-  /** Receives each put and deletion while a message is read. */
+  /**
+   * Receives each put and delete event while a watch response is parsed.
+   */
   interface Sink {
     void changed(byte[] key, int valueBytes, boolean deleted);
   }
 
-  /** Reads the messages. */
+  /**
+   * Parses watch responses and passes their events to the sink.
+   */
   record Marshaller(Sink sink) implements MethodDescriptor.Marshaller<KeyChanges> {
 
     @Override

@@ -30,13 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the keys of one member for a short time, and counts which are written. The member sends
- * each new value with its key, so the watch ends early if that is too much: it takes 16 MB at once
- * and 4 MB a second. It has a connection of its own, which delays no other request. It needs the
- * right to read the keys.
+ * Watches the keys of one member for a short time and counts the writes to them. The member sends each new value with its key, so the watch stops early if the traffic exceeds a burst of 16 MB plus 4 MB per second. The watch uses its own connection, so it delays no other request. It requires read permission on the keys.
  *
- * <p>It does not set the option {@code fragment}, because splitting messages costs the member CPU
- * time that {@code etcdctl watch} does not.
+ * <p>The watch does not set the {@code fragment} option, because splitting messages would cost the member more CPU time than {@code etcdctl watch} does.
  */
 public final class KeyWatch {
 
@@ -44,12 +40,12 @@ public final class KeyWatch {
       WatchGrpc.getWatchMethod();
 
   /**
-   * What to watch.
+   * Specifies the keys and events to watch.
    *
-   * @param prefix of the keys; empty for all
+   * @param prefix the key prefix, or an empty string for all keys
    * @param secretNames whether Secrets are reported by name instead of by namespace
-   * @param deletions whether the member sends deletions too
-   * @param maxMessageBytes size of the largest message to accept. A larger one ends the watch
+   * @param deletions whether the member also sends delete events
+   * @param maxMessageBytes the maximum message size in bytes. A larger message stops the watch.
    */
   public record Request(
       String prefix, boolean secretNames, boolean deletions, int maxMessageBytes) {
@@ -60,8 +56,7 @@ public final class KeyWatch {
     }
 
     /**
-     * Returns the request for findings, which anyone who reaches the listener may read. A message
-     * is buffered whole, and a sidecar has only 16 MiB for the buffers of all its connections.
+     * Returns the request for findings. It omits Secret names, because anyone who can reach the listener can read findings. Its message limit is low, because a message is buffered whole and a sidecar has only 16 MiB for the buffers of all its connections.
      */
     public static Request forFindings() {
       return new Request("", false, false, 4 << 20);
@@ -69,10 +64,10 @@ public final class KeyWatch {
   }
 
   /**
-   * What a watch may take.
+   * Limits the number of bytes or events that a watch may receive.
    *
-   * @param atOnce at its beginning
-   * @param perSecond besides, for each second that passed
+   * @param atOnce the amount allowed from the start
+   * @param perSecond the additional amount allowed for each elapsed second
    */
   record Limit(long atOnce, long perSecond) {
 
@@ -93,11 +88,11 @@ public final class KeyWatch {
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /**
-   * Does not connect yet.
+   * Creates a watch without connecting yet.
    *
    * @param endpoint one of the member's client URLs
-   * @param timeout until the watch begins
-   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   * @param timeout the maximum time to wait for the watch to start
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public KeyWatch(URI endpoint, Credentials credentials, Duration timeout, GrpcThreads threads) {
     this(endpoint, credentials, timeout, threads, BYTES);
@@ -113,7 +108,9 @@ public final class KeyWatch {
     this.bytes = bytes;
   }
 
-  /** The nanoseconds from the begin of this watch to the next that keep the limits a second. */
+  /**
+   * Returns the minimum time between the starts of two watches, in nanoseconds, that keeps the average traffic within the per-second limits.
+   */
   public static long leastPeriodNanos(KeyActivity counted) {
     double changes = counted.putsPerSecond() + counted.deletesPerSecond();
     long period =
@@ -121,22 +118,24 @@ public final class KeyWatch {
             counted.watchedNanos()
                 * Math.max(
                     counted.bytesPerSecond() / BYTES.perSecond(), changes / CHANGES.perSecond()));
-    // The member has encoded a dropped message, too.
+    // A dropped message counts too, because the member had to encode it.
     return period
         + (counted.droppedMessage()
             ? TimeUnit.SECONDS.toNanos(BYTES.atOnce() / BYTES.perSecond())
             : 0);
   }
 
-  /** Ends the watch early, from another thread. What was counted until then is its result. */
+  /**
+   * Stops the watch early from another thread. The watch then returns what it has counted so far.
+   */
   public void stop() {
     stopped.countDown();
   }
 
   /**
-   * Watches and counts. An error is a line for the user.
+   * Runs the watch and returns the counts, or a one-line error for the user.
    *
-   * @param nanos how long, above 0
+   * @param nanos the duration of the watch, greater than 0
    */
   public ReadResult<KeyActivity> run(Request wanted, long nanos) throws InterruptedException {
     long start = System.nanoTime();
@@ -179,7 +178,9 @@ public final class KeyWatch {
                     + " may not read these keys"));
   }
 
-  /** Returns the request of {@code etcdctl watch --prefix}, at most with a filter added. */
+  /**
+   * Builds the request that {@code etcdctl watch --prefix} sends, plus an optional filter that omits delete events.
+   */
   static WatchRequest request(Request wanted) {
     String prefix = wanted.prefix();
     byte[] from = prefix.isEmpty() ? new byte[1] : prefix.getBytes(StandardCharsets.UTF_8);
@@ -193,14 +194,18 @@ public final class KeyWatch {
     return WatchRequest.newBuilder().setCreateRequest(create).build();
   }
 
-  /** The first key behind all that begin so. The bytes of text are below 0xff. */
+  /**
+   * Returns the range end for a prefix. The last byte cannot overflow, because UTF-8 never contains 0xff.
+   */
   private static byte[] after(byte[] prefix) {
     byte[] after = Arrays.copyOf(prefix, prefix.length);
     after[after.length - 1]++;
     return after;
   }
 
-  /** The status that a member gives as text when it refuses a watch (rpctypes/error.go). */
+  /**
+   * Converts the text with which a member rejects a watch to a gRPC status (rpctypes/error.go).
+   */
   private static Status refusal(String reason) {
     String lower = reason.toLowerCase(Locale.ROOT);
     Status code =
@@ -216,7 +221,9 @@ public final class KeyWatch {
         text >= 0 ? reason.substring(text) : "etcdserver: the watch was cancelled " + reason);
   }
 
-  /** One call. Its methods run on the connections' thread, except for {@link #run}. */
+  /**
+   * Handles one watch call. All methods except {@link #run} run on the event loop thread.
+   */
   private final class Stream extends ClientCall.Listener<KeyChanges> implements KeyChanges.Sink {
 
     private final int maxMessageBytes;
@@ -234,7 +241,9 @@ public final class KeyWatch {
       counter = wanted.secretNames() ? KeyCounter.showingSecrets() : new KeyCounter();
     }
 
-    /** Returns why it failed; null if it counted. */
+    /**
+     * Runs the watch and returns the failure status, or null on success.
+     */
     @Nullable Status run(
         KeptChannel.Line line, String token, WatchRequest request, Deadline deadline, long nanos)
         throws InterruptedException {
@@ -258,7 +267,7 @@ public final class KeyWatch {
         }
         long due = System.nanoTime() + nanos;
         while (ended.getCount() > 0 && due - System.nanoTime() > 0) {
-          // Whichever comes first; a stop may come a moment later.
+          // Wait for a stop request, but wake up every 50ms to check whether the watch has ended.
           if (stopped.await(Math.min(due - System.nanoTime(), 50_000_000L), TimeUnit.NANOSECONDS)) {
             break;
           }
@@ -307,7 +316,7 @@ public final class KeyWatch {
 
     @Override
     public synchronized void onClose(Status status, Metadata trailers) {
-      // gRPC refuses a message that is too large by its header, and cancels the call.
+      // gRPC cancels the call when a message's header shows that the message is too large.
       if (created.getCount() == 0
           && ended.getCount() > 0
           && status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {

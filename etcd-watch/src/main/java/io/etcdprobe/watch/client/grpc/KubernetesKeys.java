@@ -13,18 +13,20 @@ import java.util.List;
 /** Reads the {@link ApiServerKeys} with serializable range requests that return no values. */
 public final class KubernetesKeys {
 
-  /** The default of the API server's {@code --etcd-prefix}, which k3s keeps, and OpenShift's. */
+  /**
+   * The known values of the API server's {@code --etcd-prefix}: the default, which k3s also uses, and OpenShift's.
+   */
   private static final List<String> PREFIXES = List.of("/registry", "/kubernetes.io");
 
-  /** Bounds the response if somebody else uses the directory. */
+  /**
+   * Limits the response size in case another application writes keys under the same prefix.
+   */
   private static final int MOST_KEYS = 64;
 
   private KubernetesKeys() {}
 
   /**
-   * Returns the keys under the first prefix that has any. Without any, the namespace kube-system
-   * shows whether the cluster holds Kubernetes data. A refusal is an error only if no prefix may be
-   * read.
+   * Returns the API server keys under the first prefix that has any. If there are none, the key of the kube-system namespace shows whether the cluster holds Kubernetes data. Permission denied is an error only if no prefix is readable.
    */
   public static ReadResult<ApiServerKeys> read(MemberGrpc member) {
     List<ReadResult<ApiServerKeys>> results = new ArrayList<>();

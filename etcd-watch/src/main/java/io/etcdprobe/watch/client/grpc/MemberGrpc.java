@@ -48,20 +48,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The gRPC side of one member. Calls of all kinds share one connection. Each call is one attempt
- * and ends within the timeout, including the time to connect and to authenticate. The result has
- * the error. The next call after a failure connects again if necessary.
+ * Sends gRPC requests to one member over a single connection. A call is not retried and finishes within the timeout, which includes the time to connect and authenticate. Errors are returned in the result. After a failure, the next call reconnects if necessary.
  *
- * <p>Several threads may use it. A hanging call does not delay others.
+ * <p>This class is thread-safe, and a call that hangs does not delay other calls.
  */
 public final class MemberGrpc implements AutoCloseable {
 
   /**
-   * A hash takes as long as reading the whole database, and etcd finishes it even if we give up.
+   * The minimum timeout for a hash request. Hashing reads the whole database, and etcd continues even if the client gives up.
    */
   private static final long HASH_TIMEOUT_NANOS = 60_000_000_000L;
 
-  /** A handover takes about three of the leader's fdatasyncs, so the usual timeout is too short. */
+  /**
+   * The timeout for a leadership transfer. A transfer takes about three fdatasyncs on the leader, so the normal timeout is too short.
+   */
   private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(10);
 
   private final KeptChannel kept;
@@ -71,13 +71,13 @@ public final class MemberGrpc implements AutoCloseable {
   private final Executor loop;
 
   /**
-   * Does not connect yet.
+   * Creates a client without connecting yet.
    *
-   * @param endpoint scheme, host and port of one of the member's client URLs
-   * @param credentials that all members share
-   * @param timeout of each call as a whole
-   * @param threads shared by all members
-   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   * @param endpoint the scheme, host and port of one of the member's client URLs
+   * @param credentials the credentials, shared by all members
+   * @param timeout the total timeout of each call
+   * @param threads the gRPC threads, shared by all members
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public MemberGrpc(URI endpoint, Credentials credentials, Duration timeout, GrpcThreads threads) {
     this(endpoint, credentials, timeout, threads, NameService.SYSTEM);
@@ -105,14 +105,16 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Requests the member's own status (Maintenance.Status). The member answers without its peers.
+   * Requests the member's status (Maintenance.Status). The member responds without contacting its peers.
    */
   public ReadResult<StatusReading> status() {
     return call(
         MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), MemberGrpc::status);
   }
 
-  /** Requests the raised alarms. Needs a quorum. */
+  /**
+   * Requests the active alarms. This requires a quorum.
+   */
   public ReadResult<List<Alarm>> alarms() {
     return call(
         MaintenanceGrpc.getAlarmMethod(),
@@ -120,7 +122,9 @@ public final class MemberGrpc implements AutoCloseable {
         MemberGrpc::alarms);
   }
 
-  /** Requests the member list. The member answers without its peers. */
+  /**
+   * Requests the member list. The member responds without contacting its peers.
+   */
   public ReadResult<List<MemberInfo>> members() {
     return call(
         ClusterGrpc.getMemberListMethod(),
@@ -154,9 +158,7 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Returns the length of the shortest lease that the member grants, in seconds. The lease is
-   * revoked at once, and expires by itself if that fails. It has no keys, so it creates no
-   * revision.
+   * Returns the minimum lease TTL that the member grants, in seconds. The lease created for this is revoked immediately, and expires on its own if the revocation fails. It has no keys, so it creates no revision.
    */
   public ReadResult<Long> shortestLeaseSeconds() {
     ReadResult<LeaseGrantResponse> granted =
@@ -175,8 +177,7 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Requests the hash of all keys and values up to a revision. The member reads its whole database
-   * for that. Needs root if authentication is on.
+   * Requests the hash of all keys and values up to a revision. This makes the member read its whole database. It requires the root role if authentication is enabled.
    */
   public ReadResult<DataHash> hash(long revision) {
     return call(
@@ -187,10 +188,9 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Asks this member to hand the leadership to another, and waits up to ten seconds until that one
-   * leads. Fails if this member does not lead. Needs root if authentication is on.
+   * Transfers the leadership from this member to another, and waits up to 10s for the transfer. Fails if this member is not the leader. Requires the root role if authentication is enabled.
    *
-   * @param targetId lower-case hexadecimal
+   * @param targetId the ID of the new leader, in lowercase hexadecimal
    * @return the target's ID
    */
   public ReadResult<String> moveLeader(String targetId) {
@@ -218,13 +218,15 @@ public final class MemberGrpc implements AutoCloseable {
     };
   }
 
-  /** Reads a key, which may be missing, and returns the store's revision. Needs a quorum. */
+  /**
+   * Reads a key, which does not have to exist, and returns the store's revision. This requires a quorum.
+   */
   public ReadResult<Long> linearizableRead(String key) {
     return read(key, false);
   }
 
   /**
-   * Reads a key, which may be missing, and returns the store's revision. The member answers alone.
+   * Reads a key, which does not have to exist, and returns the store's revision. The member responds without contacting its peers.
    */
   public ReadResult<Long> serializableRead(String key) {
     return read(key, true);
@@ -241,7 +243,9 @@ public final class MemberGrpc implements AutoCloseable {
     return ByteString.copyFrom(text, StandardCharsets.UTF_8);
   }
 
-  /** Closes the connection. Calls that are under way fail. */
+  /**
+   * Closes the connection, which fails any calls in flight.
+   */
   @Override
   public void close() {
     kept.close();
@@ -315,7 +319,7 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private static Alarm alarm(AlarmMember alarm) {
-    // By number, because jetcd's AlarmType lacks CORRUPT (etcd: rpc.proto).
+    // Match by number, because jetcd's AlarmType lacks CORRUPT (see etcd's rpc.proto).
     String type =
         switch (alarm.getAlarmValue()) {
           case 1 -> Alarm.NOSPACE;

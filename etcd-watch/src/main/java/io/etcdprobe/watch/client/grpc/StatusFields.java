@@ -8,8 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a status that 3.6 and later add (etcd: rpc.proto, StatusResponse). jetcd's stubs
- * lack them, but the answer still has them as unknown fields.
+ * Reads the status fields that were added in etcd 3.6 and later (StatusResponse in etcd's rpc.proto). jetcd's stubs lack these fields, but protobuf keeps them as unknown fields.
  */
 final class StatusFields {
 
@@ -25,13 +24,15 @@ final class StatusFields {
     this.fields = answer.getUnknownFields();
   }
 
-  /** The version of the member's data; empty if unknown. */
+  /**
+   * Returns the storage version of the member's data, or an empty string if it is unknown.
+   */
   String storageVersion() {
     return text(fields, STORAGE_VERSION);
   }
 
   /**
-   * The quota in bytes; null if unknown or if it has none (etcd then reports a negative number).
+   * Returns the quota in bytes, or null if it is unknown or disabled. etcd reports a disabled quota as a negative number.
    */
   @Nullable Long quotaBytes() {
     List<Long> quota = fields.getField(DB_SIZE_QUOTA).getVarintList();
@@ -39,7 +40,9 @@ final class StatusFields {
     return bytes <= 0 || bytes == Long.MAX_VALUE ? null : bytes;
   }
 
-  /** The version to which the member is being downgraded; empty if it is not. */
+  /**
+   * Returns the target version of a downgrade, or an empty string if no downgrade is in progress.
+   */
   String downgradeTo() {
     List<ByteString> infos = fields.getField(DOWNGRADE_INFO).getLengthDelimitedList();
     if (infos.isEmpty()) {

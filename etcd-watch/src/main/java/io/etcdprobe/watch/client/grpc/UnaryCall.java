@@ -14,17 +14,15 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One unary call. It begins and ends on the thread that serves the connections, and wakes the
- * calling thread once. (gRPC's own blocking call hands over the answer's head, message and end one
- * by one. Most of the cost of a small call is wake-ups: see decision 0011.)
+ * Runs one unary gRPC call on the event loop thread and wakes the calling thread only once. gRPC's own blocking call hands over the response's headers, message and completion separately, and thread wake-ups are most of the cost of a small call (see decision 0011).
  *
- * <p>Its times are taken on that thread too, so they do not include the hand-over between threads.
+ * <p>The start and end times are also taken on the event loop thread, so they exclude the handoff between threads.
  */
 final class UnaryCall<A> {
 
   private final CountDownLatch ended = new CountDownLatch(1);
 
-  // Written before the latch opens.
+  // These fields are written before the latch is released.
   private long startNanos;
   private long endNanos;
   private @Nullable A answer;
@@ -33,12 +31,11 @@ final class UnaryCall<A> {
   private UnaryCall() {}
 
   /**
-   * Sends the request and waits for the answer.
+   * Sends the request and waits for the response.
    *
-   * @param loop runs tasks on the connections' thread, one after the other
-   * @param options must have a deadline: nothing else ends the waiting
-   * @throws StatusRuntimeException if there is no answer; {@code CANCELLED}, with the thread's
-   *     interrupt status set, if it was interrupted
+   * @param loop runs tasks sequentially on the event loop thread
+   * @param options the call options, which must include a deadline because the wait has no other timeout
+   * @throws StatusRuntimeException if the call fails. If the thread is interrupted, the code is {@code CANCELLED} and the interrupt status stays set.
    */
   static <Q, A> UnaryCall<A> call(
       Executor loop,
@@ -85,7 +82,9 @@ final class UnaryCall<A> {
     ended.countDown();
   }
 
-  /** Receives what gRPC reports about the call. */
+  /**
+   * Receives the response or error from gRPC and completes the call.
+   */
   private final class Ending implements StreamObserver<A> {
 
     @Override
@@ -115,12 +114,16 @@ final class UnaryCall<A> {
     return given;
   }
 
-  /** When the call began, a nanoTime tick. */
+  /**
+   * Returns the time at which the call started, as a nanoTime value.
+   */
   long startNanos() {
     return startNanos;
   }
 
-  /** When the member's answer was complete, a nanoTime tick. */
+  /**
+   * Returns the time at which the response was complete, as a nanoTime value.
+   */
   long endNanos() {
     return endNanos;
   }

@@ -1,6 +1,5 @@
 /**
- * Reads one member over gRPC: status, alarms, members, and the canary's put and reads. Each call is
- * made once, has a deadline, and uses a kept connection.
+ * Queries one member over gRPC for its status, alarms and member list, and sends the canary put and reads. Each call has a deadline, is not retried, and uses a persistent connection.
  *
  * <pre>{@code
  * try (var threads = new GrpcThreads();
@@ -9,9 +8,7 @@
  * }
  * }</pre>
  *
- * <p>This package uses the stubs that jetcd generated and a channel of grpc-netty. It does not use
- * jetcd's own client: its {@code Maintenance.statusMember} opens a connection at every call, and it
- * hides failures by retries.
+ * <p>This package uses jetcd's generated stubs with a grpc-netty channel. It avoids jetcd's own client, which hides failures by retrying and opens a new connection for every {@code Maintenance.statusMember} call.
  */
 @NullMarked
 package io.etcdprobe.watch.client.grpc;

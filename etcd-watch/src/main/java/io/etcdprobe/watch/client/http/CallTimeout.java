@@ -3,7 +3,9 @@ package io.etcdprobe.watch.client.http;
 import io.etcdprobe.watch.live.timer.Timer;
 import java.util.concurrent.Future;
 
-/** Closes a connection at the deadline, which ends the call that waits on it. */
+/**
+ * Closes a connection at a deadline, which aborts the call that is blocked on it.
+ */
 final class CallTimeout implements AutoCloseable {
 
   private final Connection connection;
@@ -20,7 +22,9 @@ final class CallTimeout implements AutoCloseable {
     connection.close();
   }
 
-  /** Whether the time ran out and the connection was closed. */
+  /**
+   * Returns whether the deadline passed and the connection was closed.
+   */
   boolean expired() {
     return expired;
   }

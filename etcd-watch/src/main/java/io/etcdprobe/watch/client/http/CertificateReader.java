@@ -35,7 +35,9 @@ public final class CertificateReader {
   private final Duration timeout;
 
   /**
-   * @param timeout of the name lookup, and of the connection with its handshake
+   * Creates a certificate reader.
+   *
+   * @param timeout the timeout for each step: the name lookup, the connection and the handshake
    */
   public CertificateReader(Credentials credentials, Duration timeout) {
     this.credentials = credentials;
@@ -43,9 +45,9 @@ public final class CertificateReader {
   }
 
   /**
-   * Returns the certificate at an https URL, followed by its CAs as far as they are known.
+   * Returns the certificate served at an https URL, followed by those of its CAs that are known.
    *
-   * @throws SourceException if no certificate was received; the message begins with the URL
+   * @throws SourceException if no certificate was received. The message starts with the URL.
    */
   public List<Certificate> read(String location) throws SourceException, InterruptedException {
     String unusable = ClientUrl.unusable(location);
@@ -91,7 +93,9 @@ public final class CertificateReader {
     }
   }
 
-  /** Accepts any server and keeps its chain. */
+  /**
+   * Accepts any server and records its certificate chain.
+   */
   private static final class Recorder implements X509TrustManager {
 
     List<X509Certificate> chain = List.of();

@@ -34,8 +34,7 @@ import org.apache.hc.core5.http.message.MessageSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.1 connection to a member, for one request at a time. Its calls block. They end if
- * another thread closes the connection or the calling thread is interrupted.
+ * Represents an HTTP/1.1 connection to a member, which carries one request at a time. Calls block, and are aborted if another thread closes the connection or the calling thread is interrupted.
  */
 final class Connection implements AutoCloseable {
 
@@ -45,16 +44,19 @@ final class Connection implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 4 << 10;
 
-  /** Answers that may come before the real one, each with a status of 1xx. */
+  /**
+   * The maximum number of interim (1xx) responses before the final response.
+   */
   private static final int MAX_INTERIM_ANSWERS = 5;
 
   /**
-   * The first byte of HTTP/2's first frame, SETTINGS. It belongs to the frame's length, which takes
-   * three bytes.
+   * The first byte of the SETTINGS frame that an HTTP/2 server sends first. It is the high byte of the frame's three-byte length.
    */
   private static final int HTTP_2_FRAME = 0;
 
-  /** The server sends HTTP/2 unasked, like a port that serves gRPC alone. */
+  /**
+   * Signals that the server supports only HTTP/2, as a gRPC-only port does.
+   */
   static final class Http2AloneException extends ProtocolException {
 
     private static final long serialVersionUID = 1L;
@@ -64,7 +66,9 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** The stages of a connection after it is made. */
+  /**
+   * The stages that a connection goes through after the TCP connection is established.
+   */
   enum Stage {
     HANDSHAKE,
     ASKED,
@@ -81,16 +85,16 @@ final class Connection implements AutoCloseable {
       new SessionInputBufferImpl(BUFFER_BYTES, LIMITS.getMaxLineLength());
   private final DefaultHttpResponseParser parser = new DefaultHttpResponseParser(LIMITS);
 
-  // Set by shakeHands.
+  // These streams are set by the handshake.
   private InputStream in = InputStream.nullInputStream();
   private OutputStream out = OutputStream.nullOutputStream();
 
   private @Nullable HttpResponse answer;
 
   /**
-   * Does not connect yet.
+   * Opens a socket without connecting yet.
    *
-   * @param identity for TLS, or null for none
+   * @param identity the TLS context, or null for plain HTTP
    */
   Connection(@Nullable SSLContext identity) throws IOException {
     this.channel = SocketChannel.open();
@@ -98,30 +102,33 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Connects. The time runs from the SYN, and the kernel is asked once more at its end. So a pause
-   * of this process cannot make a host look silent.
+   * Connects to an address. The timeout starts with the SYN, and the socket is checked once more when it expires. A pause of this process therefore cannot make a host look unreachable.
    *
-   * @throws SocketTimeoutException if the host has not answered within the nanoseconds
+   * @throws SocketTimeoutException if the host does not respond within the timeout
    */
   void connect(InetSocketAddress address, long nanos) throws IOException {
     channel.socket().connect(address, Math.clamp(nanos / 1_000_000, 1, Integer.MAX_VALUE));
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
   }
 
-  /** Offers HTTP/2 in the handshake (ALPN). Call it before. */
+  /**
+   * Offers HTTP/2 through ALPN. Call this before the handshake.
+   */
   void offerHttp2() {
     offersHttp2 = true;
   }
 
-  /** Whether the server sends HTTP/2 unasked, like a port that serves gRPC alone. */
+  /**
+   * Returns whether the server starts with an HTTP/2 frame before any request, as a gRPC-only port does.
+   */
   boolean greetsInHttp2() throws IOException {
     return in.read() == HTTP_2_FRAME;
   }
 
   /**
-   * Does the TLS handshake if there is an identity.
+   * Performs the TLS handshake if the connection uses TLS, and opens the streams.
    *
-   * @param host the name that the member's certificate must hold
+   * @param host the name that the member's certificate must contain
    */
   void shakeHands(String host, int port) throws IOException {
     Socket socket = channel.socket();
@@ -203,8 +210,7 @@ final class Connection implements AutoCloseable {
   }
 
   /**
-   * Notes the first byte of a response, and fails if the connection ends. HttpCore would accept
-   * truncated headers as complete.
+   * Detects the first byte of a response, and throws if the connection closes early. HttpCore would otherwise accept truncated headers as complete.
    */
   private final class FramedInput extends FilterInputStream {
 
@@ -234,7 +240,9 @@ final class Connection implements AutoCloseable {
     return stage;
   }
 
-  /** Whether the other side finished the handshake and then closed without a byte. */
+  /**
+   * Returns whether the server completed the TLS handshake but never sent a byte, which suggests that it rejected the client certificate.
+   */
   boolean refusesIdentity() {
     return identity != null && stage == Stage.ASKED && !proven;
   }
@@ -243,7 +251,9 @@ final class Connection implements AutoCloseable {
     return Objects.equals(identity, current);
   }
 
-  /** Whether the connection can take another request: the last answer was read to its end. */
+  /**
+   * Returns whether the connection can carry another request, which requires that the last response was read completely.
+   */
   boolean reusable() {
     HttpResponse last = answer;
     return last != null
@@ -253,7 +263,9 @@ final class Connection implements AutoCloseable {
         && channel.isOpen();
   }
 
-  /** Whether the other side closed the idle connection or sent something unasked. */
+  /**
+   * Returns whether the server closed the idle connection or sent unexpected data.
+   */
   boolean stale() {
     try {
       channel.configureBlocking(false);

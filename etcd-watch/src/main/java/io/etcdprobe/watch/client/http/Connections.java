@@ -8,7 +8,9 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to one member: those in use, and those kept for the next request. */
+/**
+ * Pools the connections to one member, both active and idle.
+ */
 final class Connections implements AutoCloseable {
 
   private final Deque<Connection> idle = new ArrayDeque<>();
@@ -16,8 +18,7 @@ final class Connections implements AutoCloseable {
   private boolean closed;
 
   /**
-   * A kept connection of the same identity that is still good; null if none is kept. Connections of
-   * an outdated identity are closed.
+   * Returns a usable idle connection with the given TLS context, or null if there is none. Closes any stale or outdated connections that it finds.
    */
   @Nullable Connection kept(@Nullable SSLContext identity) {
     for (Connection connection = poll(); connection != null; connection = poll()) {
@@ -33,7 +34,9 @@ final class Connections implements AutoCloseable {
     return idle.pollLast();
   }
 
-  /** A new connection, not connected yet. */
+  /**
+   * Creates a connection that is not connected yet.
+   */
   synchronized Connection create(@Nullable SSLContext identity) throws IOException {
     if (closed) {
       throw new IOException("closed");
@@ -43,7 +46,9 @@ final class Connections implements AutoCloseable {
     return connection;
   }
 
-  /** Keeps the connection if it can be kept, else closes it. */
+  /**
+   * Returns the connection to the pool if it is reusable, and closes it otherwise.
+   */
   void giveBack(Connection connection) {
     if (!keep(connection)) {
       close(connection);
@@ -65,7 +70,9 @@ final class Connections implements AutoCloseable {
     }
   }
 
-  /** Closes all connections, those in use too. */
+  /**
+   * Closes all connections, including those in use.
+   */
   @Override
   public synchronized void close() {
     closed = true;

@@ -11,11 +11,14 @@ final class HttpDate {
 
   private HttpDate() {}
 
-  /** Returns seconds since the epoch, or empty if the text is not such a date. */
+  /**
+   * Returns the date in seconds since the epoch, or empty if the text is not a valid HTTP date.
+   */
   static OptionalLong seconds(String text) {
     try {
       OffsetDateTime time = OffsetDateTime.parse(text, RFC_1123_DATE_TIME);
-      // The parser also takes November 31 and nine-digit years. The formatter does not pad the day.
+      // Format the date again, because the parser also accepts November 31 and nine-digit years.
+      // The formatter does not zero-pad the day.
       boolean exact = RFC_1123_DATE_TIME.format(time).equals(text.replace(", 0", ", "));
       return exact ? OptionalLong.of(time.toEpochSecond()) : OptionalLong.empty();
     } catch (DateTimeException invalid) {

@@ -4,13 +4,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer whose head has been read.
+ * Represents an HTTP response whose status line and headers have been read.
  *
- * @param status of HTTP
- * @param location where it redirects to, or null
- * @param date the answer's time by the member's clock, or null
+ * @param status the HTTP status code
+ * @param location the redirect target, or null
+ * @param date the Date header, which comes from the member's clock, or null
  * @param keptAlive whether the connection stays open for the next request
- * @param body the body
+ * @param body the response body
  */
 record HttpResponse(
     int status,
@@ -19,7 +19,9 @@ record HttpResponse(
     boolean keptAlive,
     ResponseBody body) {
 
-  /** Seconds since the epoch by the member's clock; empty if unknown. */
+  /**
+   * Returns the time of the response by the member's clock, in seconds since the epoch, or empty if it is unknown.
+   */
   OptionalLong serverSeconds() {
     return date == null ? OptionalLong.empty() : HttpDate.seconds(date);
   }

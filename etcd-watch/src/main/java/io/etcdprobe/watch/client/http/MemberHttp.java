@@ -33,12 +33,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one member's HTTP pages. Each call is one exchange without a retry, over a kept connection.
- * The timeout covers everything from name resolution to the body's last byte. If a name has several
- * addresses, they are tried one after the other until one accepts a connection. Each gets an equal
- * share of the time left. The messages of its exceptions begin with the address.
+ * Reads the HTTP endpoints of one member over persistent connections. Each call is one exchange without retries. The timeout covers everything from name resolution to the last byte of the body. If a name has several addresses, they are tried in order until one accepts a connection, and each gets an equal share of the remaining time. Exception messages start with the URL.
  *
- * <p>Several threads may use it. Each call then has a connection of its own.
+ * <p>This class is thread-safe. Concurrent calls use separate connections.
  */
 public final class MemberHttp implements AutoCloseable {
 
@@ -47,7 +44,9 @@ public final class MemberHttp implements AutoCloseable {
   private final HostResolver host;
   private final Duration timeout;
 
-  /** Header lines of each request besides the usual ones, each with its line end. */
+  /**
+   * Additional header lines for every request, each ending with CRLF.
+   */
   private final String headers;
 
   private final Connections connections = new Connections();
@@ -55,32 +54,35 @@ public final class MemberHttp implements AutoCloseable {
 
   private final ReentrantLock looking = new ReentrantLock();
 
-  /** Whether the port serves gRPC alone. Guarded by the lock. */
+  /**
+   * Whether the port serves only gRPC. Guarded by the lock.
+   */
   private boolean grpcAlone;
 
-  /** Parses an answer. */
+  /**
+   * Parses an HTTP response.
+   */
   @FunctionalInterface
   interface Reading<T> {
     T read(HttpResponse answer) throws SourceException, IOException;
   }
 
   /**
-   * Does not connect yet.
+   * Creates a client without connecting yet.
    *
-   * @param tls the TLS context; called before each exchange by https, and a changed context makes a
-   *     new connection
-   * @param endpoint scheme, host and port of one of the member's client URLs
-   * @param timeout of each exchange as a whole
-   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   * @param tls supplies the TLS context before each https request. A changed context causes a new connection.
+   * @param endpoint the scheme, host and port of one of the member's client URLs
+   * @param timeout the total timeout of each request
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout) {
     this(tls, endpoint, timeout, NameService.SYSTEM);
   }
 
   /**
-   * The same with another name service.
+   * Creates a client that resolves host names with the given name service.
    *
-   * @throws IllegalArgumentException if the endpoint is not such a URL; the message is for the user
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public MemberHttp(Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names) {
     this(tls, endpoint, timeout, names, "");
@@ -101,7 +103,7 @@ public final class MemberHttp implements AutoCloseable {
   /**
    * Reads {@code /metrics}.
    *
-   * @param parser one of {@link MetricsReadings#parser}
+   * @param parser a parser created by {@link MetricsReadings#parser}
    */
   public MetricsReading metrics(MetricsParser parser) throws SourceException, InterruptedException {
     return get(
@@ -124,7 +126,9 @@ public final class MemberHttp implements AutoCloseable {
         });
   }
 
-  /** Reads {@code /health}: alarms, a leader and a linearizable read. */
+  /**
+   * Reads {@code /health}, for which etcd checks the alarms, the leader and a linearizable read.
+   */
   public HealthReading health() throws SourceException, InterruptedException {
     return get(
         "/health",
@@ -141,9 +145,11 @@ public final class MemberHttp implements AutoCloseable {
     return get(
         "/v2/keys",
         answer -> {
-          // The list of keys begins within the first bytes, and its length has no limit.
+          // Read only the first bytes. They show whether there are keys, and the full list can be
+          // of any length.
           String start = new String(answer.body().readNBytes(1024), StandardCharsets.UTF_8);
-          // Errors of the v2 API have a code. 401 means that v2 users exist, which 3.6 refuses too.
+          // Errors from the v2 API have an errorCode. A 401 means that v2 users exist, which etcd
+          // 3.6 also refuses.
           if (answer.status() == 401 && start.contains("\"errorCode\"")) {
             return V2Store.IN_USE;
           }
@@ -162,7 +168,9 @@ public final class MemberHttp implements AutoCloseable {
     }
   }
 
-  /** Requests a page and reads the answer, whatever its status. */
+  /**
+   * Requests a path and parses the response, regardless of its status code.
+   */
   <T> T get(String path, Reading<T> reading) throws SourceException, InterruptedException {
     try {
       return answer(path, reading, System.nanoTime() + timeout.toNanos());
@@ -178,7 +186,9 @@ public final class MemberHttp implements AutoCloseable {
         fault.kind(), endpoint + path + ": " + fault.getMessage(), fault.getCause());
   }
 
-  /** A kept connection was closed before an answer came. */
+  /**
+   * Signals that a pooled connection was closed before a response arrived.
+   */
   private static final class ClosedMeanwhileException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -192,8 +202,8 @@ public final class MemberHttp implements AutoCloseable {
       try {
         return exchange(kept, false, path, reading, deadline);
       } catch (ClosedMeanwhileException unseen) {
-        // The request may be repeated: the member closed the connection before it received the
-        // first one.
+        // Retry on a new connection, because the member closed this one before it received the
+        // request.
       }
     }
     Connection fresh = connected(identity, deadline);
@@ -208,9 +218,7 @@ public final class MemberHttp implements AutoCloseable {
   }
 
   /**
-   * Whether a port with TLS serves gRPC and no other HTTP. Since 2024 gRPC servers close the
-   * connection of a client that does not offer HTTP/2 (grpc-go 1.67, ALPN), which looks as if they
-   * refused its certificate. So HTTP/2 is offered once, by one thread for all.
+   * Returns whether a TLS port serves only gRPC. Since 2024 (grpc-go 1.67), gRPC servers disconnect clients that do not offer HTTP/2 through ALPN, which looks like a rejected client certificate. To tell the two apart, one thread at a time connects with HTTP/2, and a positive result is cached.
    */
   private boolean servesGrpcAlone(@Nullable SSLContext identity, long deadline)
       throws InterruptedException, IOException {
@@ -247,7 +255,9 @@ public final class MemberHttp implements AutoCloseable {
     }
   }
 
-  /** A connection to the first of the host's addresses that accepts one. */
+  /**
+   * Returns a connection to the first of the host's addresses that accepts it.
+   */
   private Connection connected(@Nullable SSLContext identity, long deadline)
       throws SourceException, InterruptedException, IOException {
     List<InetAddress> addresses = addresses(deadline);
@@ -260,8 +270,7 @@ public final class MemberHttp implements AutoCloseable {
         connect(connection, addresses.get(i), share, timeout.toNanos() / addresses.size());
         return connection;
       } catch (SourceException failed) {
-        // A refusal is more informative than a missing route, which is usual for IPv6 on most
-        // machines.
+        // Prefer "connection refused" to "no route", which is normal for IPv6 on most machines.
         fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
       }
     }
@@ -269,8 +278,7 @@ public final class MemberHttp implements AutoCloseable {
   }
 
   /**
-   * Connects within {@code nanos}. Silence counts against the host only if it had half of {@code
-   * fullShare}: a slow lookup or a pause of this process may have used up the rest.
+   * Connects within {@code nanos}. A timeout marks the host as unreachable only if {@code nanos} is at least half of {@code fullShare}, because a slow lookup or a pause of this process may have used up the time.
    */
   private void connect(Connection connection, InetAddress address, long nanos, long fullShare)
       throws SourceException, InterruptedException {
@@ -343,13 +351,15 @@ public final class MemberHttp implements AutoCloseable {
   }
 
   private SourceException fault(Connection connection, IOException failure) {
-    // In TLS 1.3 a member rejects our certificate only after the handshake.
+    // In TLS 1.3, a member rejects the client certificate only after the handshake.
     return connection.refusesIdentity()
         ? TransportFault.tls(endpoint, failure)
         : TransportFault.of(endpoint, failure);
   }
 
-  /** Cancels the exchanges under way. */
+  /**
+   * Closes all connections, which cancels the requests in flight.
+   */
   @Override
   public void close() {
     connections.close();

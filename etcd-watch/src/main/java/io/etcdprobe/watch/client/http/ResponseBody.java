@@ -3,10 +3,14 @@ package io.etcdprobe.watch.client.http;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The body of a response. Closing it does nothing, whereas HttpCore would read it to its end. */
+/**
+ * Wraps the body of a response so that closing it does nothing. HttpCore's own stream would read to the end when closed.
+ */
 final class ResponseBody extends InputStream {
 
-  /** The most bytes of an unwanted body that are read to keep its connection. */
+  /**
+   * The maximum number of bytes to read from an unwanted body so that the connection can be reused.
+   */
   private static final int WORTH_DRAINING_BYTES = 64 << 10;
 
   private final InputStream content;
@@ -34,7 +38,9 @@ final class ResponseBody extends InputStream {
     return count;
   }
 
-  /** Reads the rest of an unwanted body, so that its connection can be kept. */
+  /**
+   * Reads and discards the rest of an unwanted body, so that the connection can be reused.
+   */
   void drain() {
     try {
       readNBytes(WORTH_DRAINING_BYTES);

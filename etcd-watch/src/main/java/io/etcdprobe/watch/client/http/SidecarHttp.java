@@ -18,21 +18,23 @@ public final class SidecarHttp {
   private static final String PAGE = "/api/v1/status";
   private static final String INSPECT = "?inspect";
 
-  /** Longest age of a current report. A sidecar makes one each second or two. */
+  /**
+   * The maximum age of a report that still counts as current. A sidecar produces a report every 1s to 2s.
+   */
   public static final Duration OLDEST = Duration.ofSeconds(30);
 
   private SidecarHttp() {}
 
   /**
-   * Reads the latest report, without a retry.
+   * Reads the sidecar's latest report, without retrying.
    *
    * @param credentials the credentials for the listener, and the trusted CAs
-   * @param address of the listener: scheme, host and port
-   * @param timeout of the exchange as a whole
-   * @param oldest age of a report that still counts, whole seconds
+   * @param address the scheme, host and port of the listener
+   * @param timeout the total timeout of the request
+   * @param oldest the maximum age of the report, in whole seconds
    * @param inspect whether the sidecar should take new readings for its next reports
-   * @throws SourceException if there is none; the message is one line for the user
-   * @throws IllegalArgumentException if the address is no such URL; the message is for the user
+   * @throws SourceException if no current report is available. The message is one line for the user.
+   * @throws IllegalArgumentException if the address is not a valid URL. The message is meant for the user.
    */
   public static SidecarVerdict lastVerdict(
       Credentials credentials, URI address, Duration timeout, Duration oldest, boolean inspect)
@@ -76,7 +78,7 @@ public final class SidecarHttp {
       case 503 ->
           throw new SourceException(
               Kind.UNAVAILABLE, "the sidecar is still starting. Try again in a few seconds");
-      // Plain HTTP to a port that speaks TLS.
+      // A TLS port responds with 400 to a plain HTTP request.
       case 400 -> throw StatusFault.of(answer);
       default ->
           throw new SourceException(
@@ -84,7 +86,7 @@ public final class SidecarHttp {
               "this server is not an etcd-probe sidecar (status " + answer.status() + ")");
     }
     SidecarVerdict verdict = VerdictParser.parse(answer.body());
-    // Both times are of the sidecar's clock.
+    // Both times come from the sidecar's clock.
     long age = answer.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();
     if (age > oldestSeconds) {
       throw new SourceException(

@@ -11,7 +11,9 @@ import java.util.Objects;
 /** Explains an unexpected HTTP status to the user. */
 final class StatusFault {
 
-  /** Go's server's answer in plain HTTP, with the status 400 (net/http, server.go). */
+  /**
+   * The body of the 400 response that a Go TLS server sends to a plain HTTP request (net/http, server.go).
+   */
   private static final String WANTS_TLS = "Client sent an HTTP request to an HTTPS server";
 
   private StatusFault() {}

@@ -20,7 +20,9 @@ import org.apache.hc.core5.http.MessageConstraintException;
 /** Explains a failed HTTP exchange to the user. */
 final class TransportFault {
 
-  /** Longest chain of causes, as a chain may be circular. */
+  /**
+   * The maximum number of causes to follow, because an exception chain may be circular.
+   */
   private static final int MAX_CAUSES = 16;
 
   private final ClientUrl endpoint;
@@ -35,12 +37,16 @@ final class TransportFault {
     }
   }
 
-  /** Explains a failure of the connection or of the exchange on it. */
+  /**
+   * Returns an exception that explains a failed connection or request.
+   */
   static SourceException of(ClientUrl endpoint, Throwable failure) {
     return new TransportFault(endpoint, failure).explain(failure);
   }
 
-  /** Explains a failure that TLS caused, whatever its type. */
+  /**
+   * Returns an exception that explains a failure as a TLS problem, regardless of its exception type.
+   */
   static SourceException tls(ClientUrl endpoint, Throwable failure) {
     return new TransportFault(endpoint, failure).explainTls(failure);
   }
@@ -102,12 +108,16 @@ final class TransportFault {
     return fault(Kind.OTHER, "cannot reach the host (" + reason() + ")", failure);
   }
 
-  /** Nothing comes back in time, not even from the host's kernel. */
+  /**
+   * Returns the exception for a connection timeout in which even the host's kernel did not respond.
+   */
   static SourceException unreachable(Duration timeout, Throwable failure) {
     return unconnected(Kind.REFUSED, timeout, failure);
   }
 
-  /** There is no connection in time, but a server may be there. */
+  /**
+   * Returns the exception for a connection timeout that does not prove that the server is down.
+   */
   static SourceException unconnected(Duration timeout, Throwable failure) {
     return unconnected(Kind.TIMEOUT, timeout, failure);
   }
@@ -119,12 +129,16 @@ final class TransportFault {
         failure);
   }
 
-  /** No answer begins in time. */
+  /**
+   * Returns the exception for a response that did not start before the timeout.
+   */
   static SourceException unanswered(Duration timeout, Throwable failure) {
     return fault(Kind.TIMEOUT, "timed out after " + text(timeout), failure);
   }
 
-  /** The answer began in time but did not end in time. */
+  /**
+   * Returns the exception for a response that started but did not finish before the timeout.
+   */
   static SourceException late(Duration timeout, Throwable failure) {
     return fault(
         Kind.TIMEOUT, "timed out after " + text(timeout) + " while reading the response", failure);
@@ -139,7 +153,9 @@ final class TransportFault {
         .anyMatch(cause -> Objects.requireNonNullElse(cause.getMessage(), "").contains(text));
   }
 
-  /** The innermost message, which is usually the most precise. */
+  /**
+   * Returns the message of the innermost cause, which is usually the most precise.
+   */
   private String reason() {
     for (Throwable cause : causes.reversed()) {
       String message = cause.getMessage();

@@ -1,6 +1,5 @@
 /**
- * Reads one member over HTTP: {@code /metrics}, {@code /debug/vars} and {@code /health}. Each page
- * is read once, within a deadline.
+ * Reads {@code /metrics}, {@code /debug/vars} and {@code /health} from one member over HTTP. Each request has a deadline and is not retried.
  *
  * <pre>{@code
  * var parser = MetricsReadings.parser();
@@ -9,8 +8,7 @@
  * double hasLeader = reading.value(EtcdMetric.HAS_LEADER);
  * }</pre>
  *
- * <p>All data from the other side is treated as hostile: every length has a limit. Invalid data
- * becomes a {@link io.etcdprobe.watch.client.parse.SourceException} with one line for the user.
+ * <p>All data from the server is treated as hostile, so every length is limited. Invalid data causes a {@link io.etcdprobe.watch.client.parse.SourceException} with a one-line message for the user.
  */
 @NullMarked
 package io.etcdprobe.watch.client.http;

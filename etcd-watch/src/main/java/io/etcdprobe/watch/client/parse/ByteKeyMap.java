@@ -5,9 +5,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values by texts. The texts are looked up as bytes within a buffer, without making a String. A
- * hostile member may choose the keys, so a random factor in the hash makes collisions
- * unpredictable. Use from one thread at a time.
+ * A hash map whose keys can be looked up as byte ranges of a buffer, without allocating a String. The hash has a random multiplier, so a hostile member cannot choose keys that collide. This class is not thread-safe.
  */
 final class ByteKeyMap<V> {
 
@@ -38,9 +36,9 @@ final class ByteKeyMap<V> {
   }
 
   /**
-   * The value of these bytes, or null.
+   * Returns the value for the key in the given byte range, or null if there is none.
    *
-   * @param hash of the bytes, computed by {@link #hash(int, byte)} from 0 on
+   * @param hash the hash of the key, computed with {@link #hash(int, byte)} starting from 0
    */
   @Nullable V get(byte[] bytes, int from, int to, int hash) {
     int at = slot(hash);
@@ -56,7 +54,9 @@ final class ByteKeyMap<V> {
     }
   }
 
-  /** Puts a key that is not there yet. */
+  /**
+   * Adds a key, which must not be in the map yet.
+   */
   void put(byte[] key, V value) {
     if (2 * ++size > slots.length) {
       @Nullable Entry<V>[] before = slots;
@@ -86,7 +86,9 @@ final class ByteKeyMap<V> {
     return (hash ^ (hash >>> 16)) & (slots.length - 1);
   }
 
-  /** The hash of some bytes and one more byte. */
+  /**
+   * Returns the hash updated with one more byte.
+   */
   static int hash(int hash, byte next) {
     return hash * MULTIPLIER + next;
   }

@@ -17,24 +17,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code raft.status} and {@code cmdline} from {@code /debug/vars}, the page of Go's expvar
- * package. It skips the page's other variables (memory statistics).
+ * Parses {@code raft.status} and {@code cmdline} from {@code /debug/vars}, which Go's expvar package serves. Other variables, such as memory statistics, are skipped.
  *
- * <p>A parser remembers the command line, which stays the same during the life of a process. So
- * each member needs a parser of its own. Any thread may use it.
+ * <p>The parser caches the command line, which does not change while a process runs, so each member needs its own parser. This class is thread-safe.
  */
 public final class DebugVarsParser {
 
-  /** A member's page has about 5 KB. */
+  /**
+   * The response size limit. A real member sends about 5 KB.
+   */
   static final long MAX_BYTES = 1L << 20;
 
   /**
-   * A limit for the members in a cluster and for the arguments on a command line. No etcd comes
-   * near it.
+   * The maximum number of cluster members or command-line arguments, far above any real etcd setup.
    */
   private static final int MAX_ENTRIES = 1000;
 
-  /** What etcd writes in place of a member's identifier when its raft has ended. */
+  /**
+   * The member ID that etcd reports after its Raft node has stopped.
+   */
   private static final String NOBODY = "0";
 
   /** A command line and the settings that were parsed from it. */
@@ -47,20 +48,24 @@ public final class DebugVarsParser {
     }
   }
 
-  /** The fields of {@code raft.status}, with the last index that each member is known to have. */
+  /**
+   * Holds the fields of {@code raft.status}, including the last log index that each member is known to have.
+   */
   private record RaftStatus(
       Map<String, String> words, Map<String, Long> numbers, Map<String, Long> matches) {}
 
   private volatile CommandLine known = CommandLine.NONE;
 
-  /** Remembers nothing yet. */
+  /**
+   * Creates a parser with no cached command line.
+   */
   public DebugVarsParser() {}
 
   /**
-   * Reads one page to its end.
+   * Reads and parses a complete {@code /debug/vars} response.
    *
-   * @throws SourceException if it is not etcd's, breaks the format or exceeds its limits
-   * @throws IOException if the stream fails
+   * @throws SourceException if the response is not from etcd, is malformed or is too large
+   * @throws IOException if reading the stream fails
    */
   public RaftReading parse(InputStream in) throws SourceException, IOException {
     try {
@@ -98,7 +103,8 @@ public final class DebugVarsParser {
           "/debug/vars comes from a Go program that is not etcd: it has no raft.status");
     }
     if (NOBODY.equals(raft.words.get("id"))) {
-      // A member that is shutting down still responds on an open connection, with zeros.
+      // A member that is shutting down still responds on an open connection, but all values are
+      // zero.
       throw new SourceException(Kind.UNAVAILABLE, "the member is shutting down");
     }
     FlagsReading flags = flags(arguments);
@@ -199,7 +205,9 @@ public final class DebugVarsParser {
     return value;
   }
 
-  /** An id or a state, which findings show: only letters and digits are allowed. */
+  /**
+   * Validates an ID or a state name. Only letters and digits are allowed, because the value is shown in findings.
+   */
   private static String word(@Nullable String value) throws UnexpectedException {
     String text = required(value);
     if (!isWord(text)) {

@@ -5,7 +5,9 @@ import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The wanted families, found by the name of a sample. Immutable. */
+/**
+ * Maps sample names to the wanted metric families. This class is immutable.
+ */
 public final class FamilyNames {
 
   private static final byte[][] PARTS = {ascii("_bucket"), ascii("_sum"), ascii("_count")};
@@ -21,19 +23,19 @@ public final class FamilyNames {
   }
 
   /**
-   * The family of exactly this name, or null.
+   * Returns the wanted family with exactly this name, or null if there is none.
    *
-   * @param hash of the name
+   * @param hash the hash of the name
    */
   @Nullable String named(byte[] bytes, int from, int to, int hash) {
     return families.get(bytes, from, to, hash);
   }
 
   /**
-   * The histogram that a sample is a part of, or null.
+   * Returns the wanted histogram that a _bucket, _sum or _count sample belongs to, or null if there is none.
    *
-   * @param part position of the last underscore in the name
-   * @param hash of the name before that underscore
+   * @param part the position of the last underscore in the name
+   * @param hash the hash of the name up to that underscore
    */
   @Nullable String ofPart(byte[] bytes, int from, int part, int to, int hash) {
     for (byte[] known : PARTS) {
@@ -44,7 +46,9 @@ public final class FamilyNames {
     return null;
   }
 
-  /** The family that a sample of this name belongs to, or null. */
+  /**
+   * Returns the wanted family that a sample with this name belongs to, or null if there is none.
+   */
   public @Nullable String of(String name) {
     byte[] bytes = ascii(name);
     int part = -1;

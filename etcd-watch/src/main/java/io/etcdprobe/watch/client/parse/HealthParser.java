@@ -11,20 +11,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the answer of {@code /health}, which is JSON. */
+/**
+ * Parses the JSON response of {@code /health}.
+ */
 public final class HealthParser {
 
-  /** An answer has a few tens of bytes. */
+  /**
+   * The response size limit. A real response has a few dozen bytes.
+   */
   private static final int MAX_BYTES = 64 << 10;
 
   private HealthParser() {}
 
   /**
-   * Reads {@code {"health":"true","reason":""}}. 3.4 sends no reason.
+   * Parses a response such as {@code {"health":"true","reason":""}}. etcd 3.4 sends no reason.
    *
-   * @param status of HTTP: 200 if healthy, 503 if not
-   * @throws SourceException if it is not etcd's
-   * @throws IOException if the stream fails
+   * @param status the HTTP status, which is 200 if the member is healthy and 503 if not
+   * @throws SourceException if the response is not from etcd
+   * @throws IOException if reading the stream fails
    */
   public static HealthReading health(int status, InputStream body)
       throws SourceException, IOException {

@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A histogram while the page is being read: its buckets, sum and count come as single samples. */
+/**
+ * Collects the buckets, sum and count of a histogram, which arrive as separate samples during parsing.
+ */
 final class HistogramParts {
 
   /**
-   * More than a member ever counts (nine years at a million a second), and small enough that the
-   * counts of all series kept from one page add up within a long.
+   * The maximum observation count. No member reaches it (nine years at a million per second), and the counts of all series kept from one page still add up without overflowing a long.
    */
   static final long MAX_COUNT = 1L << 48;
 
@@ -35,7 +36,7 @@ final class HistogramParts {
     if (Double.isNaN(bound)) {
       throw new MalformedException("is a bucket with the bound NaN");
     }
-    // -0 and 0 are the same bound
+    // Adding 0.0 turns -0 into 0, so that both are the same bucket bound.
     if (buckets.put(bound + 0.0, whole(cumulativeCount)) != null) {
       throw new MalformedException("repeats a bucket");
     }
@@ -67,9 +68,9 @@ final class HistogramParts {
   }
 
   /**
-   * The complete histogram.
+   * Returns the assembled histogram.
    *
-   * @throws IllegalArgumentException with the reason if the parts do not make one
+   * @throws IllegalArgumentException if the samples do not form a valid histogram. The message gives the reason.
    */
   HistogramReading reading() {
     if (sum == null || count == null) {

@@ -3,21 +3,21 @@ package io.etcdprobe.watch.client.parse;
 import java.util.Arrays;
 
 /**
- * A histogram at the time of one reading. It counts from the member's start, so the difference of
- * two readings is a window.
+ * Holds a snapshot of a histogram. The counts accumulate from the member's start, so the difference between two snapshots covers the time between them.
  *
- * @param upperBounds of the buckets, inclusive, in the metric's base unit (seconds), ascending; the
- *     last is positive infinity
- * @param cumulativeCounts observations up to each bound, never falling
- * @param sum of all observations, in the metric's base unit
- * @param count of all observations, the last cumulative count
+ * @param upperBounds the inclusive upper bounds of the buckets in ascending order, in the metric's base unit (seconds). The last bound is positive infinity.
+ * @param cumulativeCounts the number of observations up to each bound, which never decreases from one bucket to the next
+ * @param sum the sum of all observations, in the metric's base unit
+ * @param count the total number of observations, which equals the last cumulative count
  */
-@SuppressWarnings("ArrayRecordComponent") // copied in and out, compared by content
+@SuppressWarnings("ArrayRecordComponent") // The arrays are copied and compared by content.
 public record HistogramReading(
     double[] upperBounds, long[] cumulativeCounts, double sum, long count) {
 
   /**
-   * @throws IllegalArgumentException with the reason if the values do not make a histogram
+   * Copies the arrays and validates the histogram.
+   *
+   * @throws IllegalArgumentException if the values do not form a valid histogram. The message gives the reason.
    */
   public HistogramReading {
     upperBounds = upperBounds.clone();
@@ -48,19 +48,25 @@ public record HistogramReading(
     }
   }
 
-  /** A copy. */
+  /**
+   * Returns a copy of the bucket bounds.
+   */
   @Override
   public double[] upperBounds() {
     return upperBounds.clone();
   }
 
-  /** A copy. */
+  /**
+   * Returns a copy of the cumulative counts.
+   */
   @Override
   public long[] cumulativeCounts() {
     return cumulativeCounts.clone();
   }
 
-  /** The sum of both. Their bounds must be the same. */
+  /**
+   * Returns the sum of this histogram and another one with the same bucket bounds.
+   */
   HistogramReading plus(HistogramReading other) {
     if (!hasBoundsOf(other)) {
       throw new IllegalArgumentException("histograms of different buckets cannot be added");

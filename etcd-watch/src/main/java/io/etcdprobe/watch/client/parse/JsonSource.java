@@ -9,8 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Reads untrusted JSON with Jackson's streaming parser, within limits far above what etcd sends.
- * The parsers of a member's pages use no mapper, because loading it would delay a timed request.
+ * Reads untrusted JSON with Jackson's streaming parser, with limits far above what etcd sends. The parsers of member responses avoid Jackson's object mapper, because loading it would add latency to a measured request.
  */
 public final class JsonSource {
 
@@ -24,7 +23,7 @@ public final class JsonSource {
                   .maxNumberLength(64)
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          // The other side chooses the names, so none is remembered after its answer.
+          // The server chooses the field names, so do not cache them across responses.
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .build();
 
@@ -34,12 +33,16 @@ public final class JsonSource {
     return FACTORY.createParser(in);
   }
 
-  /** Returns a parser of a part of an array. */
+  /**
+   * Returns a parser for a range of a byte array.
+   */
   public static JsonParser of(byte[] bytes, int from, int length) throws IOException {
     return FACTORY.createParser(bytes, from, length);
   }
 
-  /** Requires that nothing follows. */
+  /**
+   * Throws if any input remains.
+   */
   static void end(JsonParser json) throws IOException {
     if (json.nextToken() != null) {
       throw new UnexpectedException();
@@ -47,8 +50,7 @@ public final class JsonSource {
   }
 
   /**
-   * Goes to the next name in an object and then to its value, which becomes current; false at the
-   * object's end.
+   * Advances to the value of the next field in an object. Returns false at the end of the object.
    */
   static boolean nextField(JsonParser json) throws IOException {
     if (json.nextToken() == JsonToken.END_OBJECT) {
@@ -58,13 +60,17 @@ public final class JsonSource {
     return true;
   }
 
-  /** The current string. */
+  /**
+   * Returns the current token, which must be a string.
+   */
   static String string(JsonParser json) throws IOException, UnexpectedException {
     require(json, JsonToken.VALUE_STRING);
     return json.getText();
   }
 
-  /** The current whole number. One that does not fit into a long is an IOException, too. */
+  /**
+   * Returns the current token, which must be an integer. Throws an IOException if it does not fit in a long.
+   */
   static long whole(JsonParser json) throws IOException, UnexpectedException {
     require(json, JsonToken.VALUE_NUMBER_INT);
     return json.getLongValue();
@@ -76,7 +82,9 @@ public final class JsonSource {
     }
   }
 
-  /** The JSON is well-formed but not what etcd sends. */
+  /**
+   * Signals that the JSON is well-formed but does not have the structure that etcd sends.
+   */
   static final class UnexpectedException extends IOException {
 
     private static final long serialVersionUID = 1L;

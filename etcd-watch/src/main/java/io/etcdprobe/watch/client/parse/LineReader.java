@@ -5,12 +5,13 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Reads the lines of a body as bytes, one at a time into one buffer, without their line ends (LF or
- * CRLF). A line that is too long is cut and its rest skipped.
+ * Reads a response body line by line into one reused byte buffer, without the line terminators (LF or CRLF). A line that is too long is truncated.
  */
 public final class LineReader {
 
-  /** The longest line that etcd 3.4 and 3.5 send is 250 bytes. */
+  /**
+   * The line length limit. The longest line that etcd 3.4 and 3.5 send has 250 bytes.
+   */
   static final int MAX_LINE_BYTES = 64 << 10;
 
   private final InputStream in;
@@ -27,7 +28,9 @@ public final class LineReader {
     this.in = in;
   }
 
-  /** Goes to the next line; false at the end of the body. */
+  /**
+   * Advances to the next line. Returns false at the end of the body.
+   */
   public boolean next() throws IOException {
     length = 0;
     cut = false;
@@ -50,7 +53,9 @@ public final class LineReader {
     }
   }
 
-  /** Where the line ends, or else the end of the chunk. */
+  /**
+   * Returns the index of the next newline in the chunk, or the end of the chunk if there is none.
+   */
   private int newline() {
     byte[] bytes = chunk;
     int last = limit;
@@ -81,7 +86,9 @@ public final class LineReader {
     position = end;
   }
 
-  /** The buffer: valid up to {@link #length} and until the next line. */
+  /**
+   * Returns the line buffer. It is valid up to {@link #length}, and only until the next line is read.
+   */
   public byte[] bytes() {
     return line;
   }
@@ -91,18 +98,22 @@ public final class LineReader {
   }
 
   /**
-   * Whether the line is longer than {@link #MAX_LINE_BYTES}, so that only its beginning is there.
+   * Returns whether the line was truncated because it is longer than {@link #MAX_LINE_BYTES}.
    */
   public boolean cut() {
     return cut;
   }
 
-  /** Number of the line, from 1. */
+  /**
+   * Returns the line number, starting at 1.
+   */
   public int number() {
     return number;
   }
 
-  /** Whether the line had a line end. Only the last line of a body can lack it. */
+  /**
+   * Returns whether the line ended with a newline. Only the last line of a body can lack one.
+   */
   public boolean terminated() {
     return terminated;
   }

@@ -10,15 +10,16 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
- * One reading of {@code /metrics}: the wanted families that the member has. Immutable. Values are
- * what the member sent, including NaN and the infinities.
+ * Holds the wanted metric families from one {@code /metrics} response. Values are exactly as the member sent them, so they can be NaN or infinite. This class is immutable.
  */
 public final class MetricsPage {
 
   private final Map<String, List<Held<Double>>> values;
   private final Map<String, List<Held<HistogramReading>>> histograms;
 
-  /** One series of a family: its labels without {@code le}, and its value or histogram. */
+  /**
+   * Holds one series of a metric family: its labels except {@code le}, and its value or histogram.
+   */
   record Held<T>(Map<String, String> labels, T held) {}
 
   MetricsPage(
@@ -28,16 +29,18 @@ public final class MetricsPage {
     this.histograms = Map.copyOf(histograms);
   }
 
-  /** The value of a gauge or counter without labels. Series with labels are not added up. */
+  /**
+   * Returns the value of a gauge or counter without labels. Series with labels are ignored.
+   */
   public OptionalDouble value(String family) {
     Optional<Double> value = unlabelled(values, family);
     return value.isPresent() ? OptionalDouble.of(value.get()) : OptionalDouble.empty();
   }
 
   /**
-   * A histogram without labels other than {@code le}.
+   * Returns the histogram that has no labels other than {@code le}.
    *
-   * @param family its name without {@code _bucket}
+   * @param family the name of the histogram, without {@code _bucket}
    */
   public Optional<HistogramReading> histogram(String family) {
     return unlabelled(histograms, family);
@@ -53,25 +56,24 @@ public final class MetricsPage {
   }
 
   /**
-   * A gauge's or counter's values by one label, in the label values' order: {@code
-   * byLabel("etcd_network_peer_sent_failures_total", "To")}. Series that differ only in other
-   * labels are added up. Series without the label are left out.
+   * Returns the values of a gauge or counter, grouped and sorted by one label, for example {@code byLabel("etcd_network_peer_sent_failures_total", "To")}. Series that differ only in other labels are summed. Series without the label are omitted.
    */
   public Map<String, Double> byLabel(String family, String label) {
     return byLabel(values, family, label, series -> true, Double::sum);
   }
 
-  /** The same of the series alone that have this value of another label. */
+  /**
+   * Returns the values grouped by one label, using only the series in which a second label has the given value.
+   */
   public Map<String, Double> byLabel(String family, String label, String other, String value) {
     return byLabel(
         values, family, label, series -> value.equals(series.labels.get(other)), Double::sum);
   }
 
   /**
-   * The same of a family of histograms: {@code
-   * histograms("etcd_network_peer_round_trip_time_seconds", "To")}.
+   * Returns the histograms of a family grouped by one label, for example {@code histograms("etcd_network_peer_round_trip_time_seconds", "To")}.
    *
-   * @param family its name without {@code _bucket}
+   * @param family the name of the histogram, without {@code _bucket}
    */
   public Map<String, HistogramReading> histograms(String family, String label) {
     return byLabel(histograms, family, label, series -> true, HistogramReading::plus);
@@ -94,8 +96,7 @@ public final class MetricsPage {
   }
 
   /**
-   * Whether the page has the family. A member shows a family with labels only after its first
-   * series exists (no peer, no round-trip times).
+   * Returns whether the page contains the family. A family with labels appears only once it has a series. For example, a member without peers has no round-trip times.
    */
   public boolean has(String family) {
     return values.containsKey(family) || histograms.containsKey(family);

@@ -13,18 +13,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one page of metrics for a {@link MetricsParser}, line by line. Of a family that is not
- * wanted it only looks at the name.
+ * Parses one metrics page line by line for a {@link MetricsParser}. For unwanted families, it reads only the name.
  */
 final class MetricsPageReader {
 
-  /** All of etcd's families begin so. A Kubernetes API server has such families, too. */
+  /**
+   * The prefix of etcd's metric families. A Kubernetes API server also has families with this prefix.
+   */
   private static final String ETCD = "etcd_";
 
-  /** Every etcd has families that begin so, and nothing else has. */
+  /**
+   * A metric prefix that every etcd server uses and no other program does.
+   */
   private static final String ETCD_SERVER = "etcd_server_";
 
-  /** So many decimal digits are exact in a double. */
+  /**
+   * The number of decimal digits that a double represents exactly.
+   */
   private static final int EXACT_DIGITS = 15;
 
   private static final String TYPE = "TYPE";
@@ -36,10 +41,11 @@ final class MetricsPageReader {
   private final FamilyNames wanted;
   private final Set<String> sparse;
   private final PageBuilder builder = new PageBuilder();
-  // How far the line has been read, and the hash of the name and labels read so far.
+  // The read position in the line, and the hash of the name and labels up to that position.
   private int end;
   private int hash;
-  // The last name, its hash, its family if that is wanted, and whether the family is sparse.
+  // A cache of the previous metric name, with its hash, its family (if wanted) and whether the
+  // family is sparse.
   private final byte[] name = new byte[128];
   private int nameLength;
   private int nameHash;
@@ -51,8 +57,10 @@ final class MetricsPageReader {
   private @Nullable SourceException firstOdd;
 
   /**
-   * @param known the series of earlier pages
-   * @param sparse wanted families whose labelled series are left out while they are 0
+   * Creates a reader for one page.
+   *
+   * @param known the cached series from earlier pages
+   * @param sparse the wanted families whose labeled series are skipped when their value is 0
    */
   MetricsPageReader(InputStream in, SeriesCache known, FamilyNames wanted, Set<String> sparse) {
     this.lines = new LineReader(in);
@@ -109,7 +117,9 @@ final class MetricsPageReader {
     }
   }
 
-  /** A line that does not begin with a name of letters, digits, underscores and colons. */
+  /**
+   * Handles a line that does not start with a plain metric name (letters, digits, underscores and colons).
+   */
   private void other(int start) throws MalformedException, SourceException {
     byte[] bytes = lines.bytes();
     String family =
@@ -135,7 +145,9 @@ final class MetricsPageReader {
     }
   }
 
-  /** Refuses a line of a wanted family that is too long. */
+  /**
+   * Throws if the current line, which belongs to a wanted family, was too long to read completely.
+   */
   private void whole(String family) throws SourceException {
     if (lines.cut()) {
       throw new SourceException(
@@ -146,8 +158,7 @@ final class MetricsPageReader {
   }
 
   /**
-   * Reads a name and sets {@link #nameFamily}. Returns false if this is not a name and does not
-   * begin with a wanted one.
+   * Reads a metric name and sets {@link #nameFamily}. Returns false if the line does not start with a valid name, or throws if the malformed name starts with a wanted one.
    */
   private boolean name(int start) throws MalformedException {
     byte[] bytes = lines.bytes();
@@ -185,7 +196,7 @@ final class MetricsPageReader {
   }
 
   /**
-   * Whether the name equals the last one. Most do, as the samples of a family follow each other.
+   * Returns whether the metric name equals the previous one. This is common, because the samples of a family are adjacent.
    */
   private boolean sameName(byte[] bytes, int start, int length) {
     int at = start + nameLength;
@@ -232,7 +243,9 @@ final class MetricsPageReader {
     return at;
   }
 
-  /** Goes to the end of the labels, if there are any. Returns false if the labels do not end. */
+  /**
+   * Advances past the labels, if there are any. Returns false if it cannot find their end.
+   */
   private boolean labels() {
     byte[] bytes = lines.bytes();
     int length = lines.length();
@@ -262,7 +275,9 @@ final class MetricsPageReader {
     return false;
   }
 
-  /** Reads a value. Most are whole numbers, which need no String. */
+  /**
+   * Parses a sample value. Most values are integers, which are parsed without allocating a String.
+   */
   private double value(int from) throws MalformedException {
     byte[] bytes = lines.bytes();
     int start = afterBlanks(from);
@@ -281,7 +296,9 @@ final class MetricsPageReader {
     return c >= '0' && c <= '9';
   }
 
-  /** Reads types. Only OpenMetrics' end mark may lack its line end. */
+  /**
+   * Processes a comment line and records any TYPE declaration. Only the OpenMetrics EOF marker may lack a trailing newline.
+   */
   private void comment(int start) throws MalformedException, SourceException {
     if (!lines.terminated() && !startsWith(start, "# EOF")) {
       throw new MalformedException(BROKE_OFF);
@@ -306,7 +323,9 @@ final class MetricsPageReader {
     }
   }
 
-  /** The wanted family whose type is given; null if the family is not wanted. */
+  /**
+   * Returns the family named in a TYPE line, or null if that family is not wanted.
+   */
   private @Nullable String typed(int from, int to) {
     byte[] bytes = lines.bytes();
     boolean quoted = to - from >= 2 && bytes[from] == '"' && bytes[to - 1] == '"';

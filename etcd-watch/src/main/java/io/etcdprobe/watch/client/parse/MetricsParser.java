@@ -10,21 +10,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the Prometheus text format (0.0.4 and 1.0.0, and what OpenMetrics adds to a sample) line by
- * line and keeps only the wanted families. It looks only at the name of other families and skips
- * their lines, valid or not. It remembers names and labels from page to page, since a member's
- * pages differ in little but their values.
+ * Parses the Prometheus text format (0.0.4 and 1.0.0, plus the OpenMetrics additions to a sample) line by line and keeps only the wanted families. Lines of other families are skipped without validation. Names and labels are cached across pages, because a member's pages differ mostly in their values.
  *
- * <p>The wanted families must be exactly what etcd's own library writes. Broken lines, repeated
- * series, counters below zero, malformed histograms and a last line without its end make the whole
- * page unreadable: figures from such a page would be guesses. Several threads may use it.
+ * <p>The wanted families must match what etcd's own library writes. A malformed line, a duplicate series, a negative counter, an invalid histogram or an unterminated last line causes the whole page to be rejected, because its values cannot be trusted. This class is thread-safe.
  */
 public final class MetricsParser {
 
-  /** A member's page has about 150 KB. */
+  /**
+   * The page size limit. A real member sends about 150 KB.
+   */
   static final long MAX_BYTES = 16L << 20;
 
-  /** A page that comes whole takes memory. */
+  /**
+   * The size limit for a page that is buffered in memory before it is parsed.
+   */
   private static final long MAX_WHOLE_BYTES = 4L << 20;
 
   private final FamilyNames wanted;
@@ -32,20 +31,24 @@ public final class MetricsParser {
   private final int remembered;
   private final AtomicReference<@Nullable SeriesCache> lent;
 
-  /** If pages come by the hundred: held while one is read. Null if several may be read at once. */
+  /**
+   * The lock that serializes parsing when hundreds of clusters share this parser, or null if pages may be parsed concurrently.
+   */
   private final @Nullable ReentrantLock turns;
 
   /**
-   * @param wantedFamilies names as in a sample, histograms without {@code _bucket}
+   * Creates a parser for the given metric families.
+   *
+   * @param wantedFamilies the metric names, without {@code _bucket} for histograms
    */
   public MetricsParser(Set<String> wantedFamilies) {
     this(wantedFamilies, Set.of());
   }
 
   /**
-   * @param sparseFamilies wanted families whose labelled series are left out while they are 0. etcd
-   *     writes one series for each of its methods and each possible code: seven hundred lines, of
-   *     which all but a few are 0
+   * Creates a parser that also skips the zero values of sparse families.
+   *
+   * @param sparseFamilies the wanted families whose labeled series are skipped when their value is 0. etcd writes one series for each combination of gRPC method and status code, which makes 700 lines that are almost all 0.
    */
   public MetricsParser(Set<String> wantedFamilies, Set<String> sparseFamilies) {
     this(wantedFamilies, sparseFamilies, SeriesCache.MAX, null);
@@ -64,9 +67,7 @@ public final class MetricsParser {
   }
 
   /**
-   * A parser for the pages of hundreds of clusters, with the same arguments. It remembers more, and
-   * reads one page after the other: several at once would each have to learn the series anew. A
-   * page comes whole before it is read, so that a slow member holds up nobody.
+   * Creates a parser that hundreds of clusters can share. It has a larger cache and parses one page at a time, because concurrent parses would each have to fill a cache of their own. Each page is buffered before parsing, so that a slow member does not block the others.
    */
   static MetricsParser ofMany(Set<String> wantedFamilies, Set<String> sparseFamilies) {
     return new MetricsParser(
@@ -74,10 +75,10 @@ public final class MetricsParser {
   }
 
   /**
-   * Reads one page to its end.
+   * Reads and parses a complete metrics page.
    *
-   * @throws SourceException if it is not etcd's, breaks the format or exceeds its limits
-   * @throws IOException if the stream fails
+   * @throws SourceException if the page is not from etcd, is malformed or is too large
+   * @throws IOException if reading the stream fails
    */
   public MetricsPage parse(InputStream in) throws SourceException, IOException {
     long most = turns == null ? MAX_BYTES : MAX_WHOLE_BYTES;

@@ -9,10 +9,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Reads from a metrics page all that the judgement needs. {@link EtcdMetric} lists it. */
+/**
+ * Extracts the metrics that the analysis needs from a metrics page. {@link EtcdMetric} lists them.
+ */
 public final class MetricsReadings {
 
-  /** The label by which each of these metrics is divided. */
+  /**
+   * Maps each label to the metrics that are grouped by it.
+   */
   private static final Map<String, Set<String>> BY_LABEL =
       Map.of(
           "To", EtcdMetric.BY_RECEIVER,
@@ -26,12 +30,16 @@ public final class MetricsReadings {
 
   private MetricsReadings() {}
 
-  /** The parser of all that the judgement needs. One is enough for all members. */
+  /**
+   * Returns a parser for all metrics that the analysis needs. All members can share one parser.
+   */
   public static MetricsParser parser() {
     return new MetricsParser(wantedFamilies(), sparseFamilies());
   }
 
-  /** The same for the members of hundreds of clusters. */
+  /**
+   * Returns a parser for all metrics that the analysis needs, suited to the members of hundreds of clusters.
+   */
   public static MetricsParser parserOfMany() {
     return MetricsParser.ofMany(wantedFamilies(), sparseFamilies());
   }
@@ -54,10 +62,9 @@ public final class MetricsReadings {
   }
 
   /**
-   * What a page has on a member.
+   * Converts a member's metrics page to a reading.
    *
-   * @param serverSeconds the member's clock when its answer began, whole seconds since the epoch;
-   *     empty if the answer has no time
+   * @param serverSeconds the member's clock at the start of the response, in seconds since the epoch, or empty if the response has no date
    */
   public static MetricsReading of(MetricsPage page, OptionalLong serverSeconds) {
     Map<String, Double> values = new HashMap<>();

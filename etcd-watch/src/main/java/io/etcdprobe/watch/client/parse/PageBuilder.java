@@ -9,15 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Sorts the samples of one page into its families. */
+/**
+ * Groups the samples of one metrics page by family.
+ */
 public final class PageBuilder {
 
-  /** A member with four peers sends about 2,000 series, of which less than half are ever wanted. */
+  /**
+   * The limit on series kept from one page. A member with four peers sends about 2,000, and fewer than half are wanted.
+   */
   static final int MAX_SERIES = 5_000;
 
   static final int MAX_LABEL_TEXT = 512 << 10;
 
-  /** The types of the text format, and those that OpenMetrics adds. */
+  /**
+   * The metric types of the Prometheus text format and of OpenMetrics.
+   */
   private static final Set<String> TYPES =
       Set.of(
           "counter",
@@ -36,7 +42,9 @@ public final class PageBuilder {
   private int kept;
   private long labelText;
 
-  /** Notes a family's type. It comes before the family's samples. */
+  /**
+   * Records a family's type, which is declared before the family's samples.
+   */
   void type(String family, String type) throws MalformedException {
     if (!TYPES.contains(type)) {
       throw new MalformedException("names an unknown type");
@@ -106,7 +114,7 @@ public final class PageBuilder {
     List<Held<HistogramReading>> readings = new ArrayList<>();
     for (HistogramParts parts : allParts) {
       if (!parts.hasBuckets() && !"histogram".equals(types.get(family))) {
-        continue; // a summary that is not declared as one
+        continue; // This is a summary without a TYPE declaration.
       }
       try {
         readings.add(new Held<>(parts.labels(), parts.reading()));

@@ -3,13 +3,15 @@ package io.etcdprobe.watch.client.parse;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a line that begins with a brace holds a wanted name in quotes. */
+/**
+ * Finds wanted metric names in lines that start with a brace and quote the name.
+ */
 final class QuotedNames {
 
   private QuotedNames() {}
 
   /**
-   * The wanted family that the line names; null if it names none, so that the line can be skipped.
+   * Returns the wanted family that the line names, or null if there is none and the line can be skipped.
    */
   static @Nullable String family(byte[] bytes, int from, int to, FamilyNames wanted) {
     int opened = -1;

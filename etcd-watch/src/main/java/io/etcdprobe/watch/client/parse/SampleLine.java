@@ -7,21 +7,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sample of the text format: {@code name{label="value",...} value [timestamp] [# exemplar]}, or
- * with quoted names, as in Prometheus 3: {@code {"name","label"="value",...} value}.
+ * Represents one sample in the Prometheus text format: {@code name{label="value",...} value [timestamp] [# exemplar]}. Names may also be quoted, as in Prometheus 3: {@code {"name","label"="value",...} value}.
  *
- * <p>Timestamp and exemplar (OpenMetrics) are skipped.
+ * <p>The timestamp and the OpenMetrics exemplar are ignored.
  */
 public record SampleLine(String name, Map<String, String> labels, double value) {
 
-  /** Limits far above what etcd sends: at most three labels of a few tens of characters. */
+  /**
+   * These limits are far above what etcd sends, which is at most three labels of a few dozen characters.
+   */
   static final int MAX_LABELS = 32;
 
   static final int MAX_LABEL_CHARS = 1024;
 
   private static final String NO_NUMBER = "is missing a number";
 
-  /** The line breaks the format. The message has the place, and reads well after "line N". */
+  /**
+   * Signals a malformed line. The message describes the problem and is worded to follow "line N".
+   */
   public static final class MalformedException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -31,17 +34,23 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     }
   }
 
-  /** Reads a line. */
+  /**
+   * Parses one sample line.
+   */
   public static SampleLine parse(String line) throws MalformedException {
     return new Scanner(line).sample();
   }
 
-  /** Reads the part after name and labels and returns its value. */
+  /**
+   * Parses the text that follows the name and labels, and returns the sample's value.
+   */
   public static double value(String rest) throws MalformedException {
     return new Scanner(rest).value();
   }
 
-  /** A number as Go reads it: decimal, or NaN and the infinities in any case. */
+  /**
+   * Parses a number as Go does. Accepts decimals, and NaN and infinity in any letter case.
+   */
   public static double number(String text) throws MalformedException {
     if (!text.isEmpty() && text.charAt(0) >= '0' && text.charAt(0) <= '9') {
       return decimal(text);
@@ -55,7 +64,8 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
   }
 
   private static double decimal(String text) throws MalformedException {
-    // Java's own grammar is wider: hexadecimal, suffixes, surrounding spaces.
+    // Check the characters first, because Java also accepts hexadecimal, suffixes and surrounding
+    // spaces.
     for (int i = 0; i < text.length(); i++) {
       if ("0123456789.eE+-".indexOf(text.charAt(i)) < 0) {
         throw new MalformedException(NO_NUMBER);
@@ -72,7 +82,9 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
     }
   }
 
-  /** Walks over the line from left to right. */
+  /**
+   * Scans a sample line from left to right.
+   */
   private static final class Scanner {
 
     private final String line;
@@ -139,7 +151,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
         if (name != null) {
           throw new MalformedException("has its name as a label");
         }
-        // promtool tsdb dump writes it so.
+        // promtool tsdb dump writes the metric name as a __name__ label.
         name = quoted();
         return;
       }
@@ -160,7 +172,9 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       return quoted;
     }
 
-    /** What stands before the closing quote, with its escapes resolved. */
+    /**
+     * Reads up to the closing quote and returns the unescaped text.
+     */
     private String quoted() throws MalformedException {
       StringBuilder value = new StringBuilder();
       while (true) {
@@ -225,7 +239,9 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
       }
     }
 
-    /** The current character; NUL at the end, which equals no character that we look for. */
+    /**
+     * Returns the current character, or NUL at the end of the line, which matches no expected character.
+     */
     private char peek() {
       return at < line.length() ? line.charAt(at) : '\0';
     }
@@ -236,8 +252,7 @@ public record SampleLine(String name, Map<String, String> labels, double value) 
   }
 
   /**
-   * Whether a name may contain the character, or begin with it if {@code first}. Labels have no
-   * colons.
+   * Returns whether the character is valid in a name, or at the start of a name if {@code first} is true. Label names cannot contain colons.
    */
   static boolean isNamePart(int c, boolean first, boolean withColons) {
     return (c >= 'a' && c <= 'z')

@@ -7,14 +7,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parsed text before a sample's value: the family of the series, and the part of a histogram.
+ * Identifies a series by the parsed name and labels of a sample.
  *
- * @param family that it belongs to
- * @param part of the family
- * @param labels without {@code le}
- * @param key equal for equal labels only
- * @param le of a bucket, as it is written
- * @param labelText the total length of the names and values of all its labels
+ * @param family the metric family that the series belongs to
+ * @param part whether the sample is a plain value or a histogram's bucket, sum or count
+ * @param labels the labels, except {@code le}
+ * @param key a string that is equal for two series only if their labels are equal
+ * @param le the bucket's upper bound as it appears on the page, or null if there is none
+ * @param labelText the total length of all label names and values, in characters
  */
 public record Series(
     String family,
@@ -24,7 +24,9 @@ public record Series(
     @Nullable String le,
     int labelText) {
 
-  /** The part of its family that a sample gives. */
+  /**
+   * Distinguishes a plain value from the bucket, sum and count samples of a histogram.
+   */
   public enum Part {
     VALUE,
     BUCKET,
@@ -45,17 +47,23 @@ public record Series(
     return new Series(family, part, labels, key(labels), le, labelText);
   }
 
-  /** Another part of the same histogram. */
+  /**
+   * Returns the series for another part of the same histogram, such as its sum.
+   */
   public Series of(Part other) {
     return new Series(family, other, labels, key, null, labelText);
   }
 
-  /** Another bucket of the same histogram. */
+  /**
+   * Returns the series for another bucket of the same histogram.
+   */
   public Series of(String bound) {
     return new Series(family, part, labels, key, bound, labelText);
   }
 
-  /** The same series with its texts replaced by equal ones. */
+  /**
+   * Returns a copy whose label strings are replaced with equal instances, for interning.
+   */
   Series withTexts(UnaryOperator<String> instead) {
     Map<String, String> others = new HashMap<>();
     labels.forEach((label, value) -> others.put(instead.apply(label), instead.apply(value)));
@@ -73,7 +81,9 @@ public record Series(
     };
   }
 
-  /** Writes each value's length before it, so that no value can look like the next label. */
+  /**
+   * Builds a unique key for the labels. Each value is prefixed with its length, so that it cannot be mistaken for the next label.
+   */
   private static String key(Map<String, String> sortedLabels) {
     StringBuilder key = new StringBuilder();
     sortedLabels.forEach((label, value) ->

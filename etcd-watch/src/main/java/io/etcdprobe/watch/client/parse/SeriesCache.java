@@ -6,17 +6,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of the earlier pages, by the bytes of name and labels. Their labels repeat, so each
- * text is held once. Use from one thread at a time.
+ * Caches the series of earlier pages, keyed by the raw bytes of the name and labels. Label strings are interned because they repeat often. This class is not thread-safe.
  */
 final class SeriesCache {
 
-  /** A member with four peers has about 800 series that are ever wanted. */
+  /**
+   * The default capacity. A member with four peers has about 800 wanted series.
+   */
   static final int MAX = 4000;
 
   /**
-   * For the pages of a thousand members: each has some 60 series that name its peers and exist
-   * nowhere else. A series takes about 250 bytes.
+   * The capacity for 1,000 members. Each member has about 60 unique series that name its peers, and a series takes about 250 bytes.
    */
   static final int MAX_OF_MANY = 100_000;
 
@@ -26,23 +26,31 @@ final class SeriesCache {
   private final Map<String, String> texts = new HashMap<>();
 
   /**
-   * @param max how many series it may remember
+   * Creates an empty cache.
+   *
+   * @param max the maximum number of cached series
    */
   SeriesCache(int max) {
     this.max = max;
   }
 
-  /** Whether no more series fit. */
+  /**
+   * Returns whether the cache has reached its capacity.
+   */
   boolean full() {
     return byText.size() >= max;
   }
 
-  /** The series that these bytes mean, or null if they are not known. */
+  /**
+   * Returns the cached series for these bytes, or null if there is none.
+   */
   @Nullable Series get(byte[] bytes, int from, int to, int hash) {
     return byText.get(bytes, from, to, hash);
   }
 
-  /** Remembers which series these bytes mean, unless it is full. */
+  /**
+   * Caches the series for these bytes, unless the cache is full.
+   */
   void put(byte[] bytes, int from, int to, Series series) {
     if (!full()) {
       byText.put(Arrays.copyOfRange(bytes, from, to), series.withTexts(this::once));

@@ -5,8 +5,7 @@ import io.etcdprobe.core.watch.member.ReadError.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's source gave no reading. The kind is the reason for the program. The message has it for
- * the user in one line, with the remedy if that is known.
+ * Signals that data could not be read from a member. The kind classifies the failure for the program. The message explains it to the user in one line, with a fix if one is known.
  */
 public final class SourceException extends Exception {
 
@@ -23,12 +22,16 @@ public final class SourceException extends Exception {
     this.kind = kind;
   }
 
-  /** The kind of the failure. */
+  /**
+   * Returns the kind of failure.
+   */
   public Kind kind() {
     return kind;
   }
 
-  /** The failure as data of a measurement: a member that does not answer is a result. */
+  /**
+   * Converts this exception to an error value, because an unresponsive member is a valid measurement result.
+   */
   public ReadError error() {
     return new ReadError(kind, String.valueOf(getMessage()));
   }

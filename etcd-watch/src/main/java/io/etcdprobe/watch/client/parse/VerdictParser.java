@@ -15,10 +15,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** Reads {@code /api/v1/status} of a sidecar, as far as it is about the cluster. */
+/**
+ * Parses the cluster part of a sidecar's {@code /api/v1/status} response.
+ */
 public final class VerdictParser {
 
-  /** A page about three members has about 10 KB. */
+  /**
+   * The response size limit. A response for three members has about 10 KB.
+   */
   private static final long MAX_BYTES = 4L << 20;
 
   private static final String SCHEMA = "etcd-probe/sidecar/v1";
@@ -26,10 +30,10 @@ public final class VerdictParser {
   private VerdictParser() {}
 
   /**
-   * Reads one page to its end.
+   * Reads and parses a complete status response.
    *
-   * @throws SourceException if it is not a sidecar's, or has what this version does not know
-   * @throws IOException if the stream fails
+   * @throws SourceException if the response is not from a sidecar, or contains values that this version does not know
+   * @throws IOException if reading the stream fails
    */
   public static SidecarVerdict parse(InputStream in) throws SourceException, IOException {
     try (JsonParser json = JsonSource.of(BoundedInput.of(in, MAX_BYTES))) {

@@ -1,10 +1,7 @@
 /**
- * The formats of a member's answers over HTTP: {@code /metrics}, {@code /debug/vars} and {@code
- * /health}. It turns bytes into readings and uses no connection and no clock.
+ * Parses a member's HTTP responses from {@code /metrics}, {@code /debug/vars} and {@code /health}. This package turns bytes into readings and uses no connections or clocks.
  *
- * <p>Everything that the other side sends is taken for hostile. Every length has a limit. What
- * cannot be read becomes a {@link io.etcdprobe.watch.client.parse.SourceException} with one line
- * for the user.
+ * <p>All data from the server is treated as hostile, so every length is limited. Invalid data causes a {@link io.etcdprobe.watch.client.parse.SourceException} with a one-line message for the user.
  */
 @NullMarked
 package io.etcdprobe.watch.client.parse;

@@ -3,18 +3,19 @@ package io.etcdprobe.watch.client.start;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads flags on a command line as Go's flag package does, which etcd uses. */
+/**
+ * Parses command-line flags like Go's flag package, which etcd uses.
+ */
 final class CommandLine {
 
   private CommandLine() {}
 
   /**
-   * A flag's value. The flag has one dash or two. The value comes after {@code =} or as the next
-   * argument. If a flag is repeated, the last one counts.
+   * Returns the value of a flag. The flag may have one or two dashes. The value comes after {@code =} or as the next argument. If a flag is repeated, the last value wins.
    *
    * @param line the program and its arguments
-   * @param flag its name without dashes
-   * @return null if the flag is not there
+   * @param flag the flag name without dashes
+   * @return null if the flag is absent
    */
   static @Nullable String flag(List<String> line, String flag) {
     String value = null;

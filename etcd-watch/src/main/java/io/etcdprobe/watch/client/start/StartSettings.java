@@ -15,12 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's start options: its configuration file, or its flags and environment.
+ * A member's startup options, from its configuration file or from its flags and environment.
  *
- * <p>With a configuration file etcd ignores everything else. Without one, a flag overrides its
- * variable, and an empty variable counts as not set (etcdmain/config.go, parse; pkg/flags/flag.go,
- * SetFlagsFromEnv). A member's command line can be read over the network, the rest only on its
- * machine.
+ * <p>If there is a configuration file, etcd ignores everything else. Otherwise a flag overrides its environment variable, and an empty variable counts as not set (etcdmain/config.go, parse; pkg/flags/flag.go, SetFlagsFromEnv). The command line can be read over the network. The other sources can be read only on the member's machine.
  */
 public final class StartSettings {
 
@@ -30,12 +27,16 @@ public final class StartSettings {
   /** The default client URL (embed/config.go, DefaultListenClientURLs). */
   private static final String DEFAULT_CLIENT_URL = "http://localhost:2379";
 
-  /** The texts that Go accepts as true (strconv.ParseBool). */
+  /**
+   * The strings that Go parses as true (strconv.ParseBool).
+   */
   private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
   private final Function<String, @Nullable String> settings;
 
-  /** Whether options that are not set here have etcd's default, as no other source exists. */
+  /**
+   * Whether all sources of options are known, so that an unset option has etcd's default.
+   */
   private final boolean whole;
 
   private StartSettings(Function<String, @Nullable String> settings, boolean whole) {
@@ -44,7 +45,7 @@ public final class StartSettings {
   }
 
   /**
-   * The options of a command line alone; none if it has a configuration file.
+   * Returns the options from the command line only. They are empty if it names a configuration file.
    *
    * @param commandLine the program and its arguments; may be empty
    */
@@ -55,9 +56,9 @@ public final class StartSettings {
   }
 
   /**
-   * The options of command line and environment together.
+   * Returns the options from the command line and the environment combined.
    *
-   * @param commandLine without a configuration file
+   * @param commandLine a command line that names no configuration file
    */
   public static StartSettings of(List<String> commandLine, Map<String, String> environment) {
     return new StartSettings(
@@ -69,15 +70,17 @@ public final class StartSettings {
   }
 
   /**
-   * The options of a configuration file.
+   * Returns the options from a configuration file.
    *
-   * @param file its keys with single values
+   * @param file the keys of the file that have scalar values
    */
   public static StartSettings ofFile(Map<String, String> file) {
     return new StartSettings(Map.copyOf(file)::get, true);
   }
 
-  /** The configuration file that a member was started with; null for none. */
+  /**
+   * Returns the configuration file that a member was started with, or null if there is none.
+   */
   public static @Nullable String configFile(
       List<String> commandLine, Map<String, String> environment) {
     String flag = CommandLine.flag(commandLine, CONFIG_FILE);
@@ -93,7 +96,9 @@ public final class StartSettings {
     return name.equals(UNSAFE) ? unsafe(commandLine) : CommandLine.flag(commandLine, name);
   }
 
-  /** This flag is true without a value, and takes a value only after {@code =}. */
+  /**
+   * Returns the value of {@code --unsafe-no-fsync}, or null if it is absent. The bare flag means true, and it takes a value only after {@code =}.
+   */
   private static @Nullable String unsafe(List<String> commandLine) {
     String value = null;
     for (String argument : commandLine.stream().skip(1).toList()) {
@@ -117,8 +122,7 @@ public final class StartSettings {
   }
 
   /**
-   * Returns the URLs at which the member accepts clients; none if they are unknown. A wildcard
-   * address stands for the given addresses.
+   * Returns the URLs at which the member accepts clients, or an empty list if they are unknown. A wildcard address is expanded to the given addresses.
    */
   public List<ClientUrl> clientUrls(List<String> addresses) {
     String urls = settings.apply("listen-client-urls");
@@ -136,13 +140,17 @@ public final class StartSettings {
         .toList();
   }
 
-  /** Returns the URLs of an option that can be connected to. */
+  /**
+   * Returns the URLs in the named option that a client can connect to.
+   */
   public List<ClientUrl> urls(String name) {
     String urls = value(name);
     return urls == null ? List.of() : usable(urls).toList();
   }
 
-  /** The options that rules need. */
+  /**
+   * Returns the options that the diagnosis rules need.
+   */
   public FlagsReading reading() {
     String unsafe = settings.apply(UNSAFE);
     String wal = settings.apply("wal-dir");
@@ -150,7 +158,9 @@ public final class StartSettings {
         timing(), unsafe != null && TRUE.contains(unsafe), wal != null && !wal.isEmpty());
   }
 
-  /** Null if unknown, or if etcd would not have started with it. */
+  /**
+   * Returns the heartbeat interval and election timeout, or null if they are unknown or etcd would reject them.
+   */
   private @Nullable ElectionTiming timing() {
     String heartbeat = settings.apply("heartbeat-interval");
     String election = settings.apply("election-timeout");
@@ -171,8 +181,7 @@ public final class StartSettings {
   }
 
   /**
-   * How well an endpoint matches the member's listen addresses: 0 not at all, 1 by its port, 2 by
-   * its address too.
+   * Scores how well an endpoint matches the member's listen addresses. Returns 0 for no match, 1 if only the port matches, and 2 if the address also matches.
    */
   public int fits(ClientUrl endpoint) {
     String urls = settings.apply("listen-client-urls");
@@ -195,8 +204,7 @@ public final class StartSettings {
   }
 
   /**
-   * The member's separate HTTP address: {@code --listen-client-http-urls}, which also serves the
-   * live raft state, else {@code --listen-metrics-urls}. Null if it has none.
+   * Returns the member's separate HTTP address, or null if it has none. Prefers {@code --listen-client-http-urls}, which also serves the live Raft state, to {@code --listen-metrics-urls}.
    */
   public @Nullable URI http() {
     return Stream.of("listen-client-http-urls", "listen-metrics-urls")
@@ -208,7 +216,9 @@ public final class StartSettings {
         .orElse(null);
   }
 
-  /** The usable URLs. A wildcard address is replaced by the loopback address. */
+  /**
+   * Returns the usable URLs, with a wildcard address replaced by the loopback address.
+   */
   private static Stream<ClientUrl> usable(String urls) {
     return Arrays.stream(urls.split(",", -1))
         .map(

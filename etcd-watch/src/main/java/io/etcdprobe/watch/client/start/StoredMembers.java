@@ -37,7 +37,9 @@ public final class StoredMembers {
   private static final int META_BYTES = 80;
   private static final int BRANCH_FLAG = 1;
 
-  /** Bounds the work on a damaged file. Two small buckets need far less. */
+  /**
+   * Limits how much of a damaged file is read. The two small buckets that we read need far less.
+   */
   private static final int MAX_READ_BYTES = 4 << 20;
 
   private final FileChannel file;
@@ -81,7 +83,8 @@ public final class StoredMembers {
     ByteBuffer first = read(0, META_BYTES);
     pageBytes = first.getInt(24);
     ByteBuffer second = read(pageBytes, META_BYTES);
-    // The two meta pages are written in turns. The one with the higher transaction ID is current.
+    // bbolt writes the two meta pages alternately. The page with the higher transaction ID is
+    // current.
     ByteBuffer meta = second.getLong(64) > first.getLong(64) ? second : first;
     if (meta.getInt(16) != MAGIC || pageBytes < META_BYTES) {
       throw new IOException("not a bbolt file");
@@ -90,7 +93,7 @@ public final class StoredMembers {
     if (bucket == null) {
       return List.of();
     }
-    // A small bucket has no root page. Its only leaf follows its header.
+    // A small bucket has no root page. Its single leaf is stored right after the bucket header.
     long root = bucket.getLong(0);
     return entries(
             root == 0 ? slice(bucket, HEADER_BYTES, bucket.limit() - HEADER_BYTES) : page(root))

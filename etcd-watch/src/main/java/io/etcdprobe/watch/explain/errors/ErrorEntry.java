@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * An entry of {@code known-errors.txt}. The head of that file describes the components.
+ * An entry of {@code known-errors.txt}. The header of that file describes the fields.
  *
- * @param beginnings how the examples begin, up to the first part that may vary
+ * @param beginnings the prefix of each example, up to the first part that may vary
  */
 public record ErrorEntry(
     String title,
@@ -18,19 +18,31 @@ public record ErrorEntry(
     List<String> examples,
     List<String> beginnings) {
 
-  /** The lines that an entry applies to. */
+  /**
+   * The program whose log lines an entry applies to.
+   */
   public enum Writer {
-    /** Only etcd writes the words, and it exits after them. */
+    /**
+     * Only etcd logs this message, and it exits afterward.
+     */
     ETCD,
-    /** Other programs write the words too, so they count only in an error of etcd. */
+    /**
+     * Other programs log this message too, so it counts only inside an etcd error.
+     */
     ANY,
-    /** A fatal line of k3s or RKE2. */
+    /**
+     * A fatal message from k3s or RKE2.
+     */
     K3S,
-    /** A line of the kernel. */
+    /**
+     * A kernel message.
+     */
     KERNEL
   }
 
-  /** Takes copies of the lists. */
+  /**
+   * Makes immutable copies of the lists.
+   */
   public ErrorEntry {
     examples = List.copyOf(examples);
     beginnings = List.copyOf(beginnings);

@@ -31,7 +31,9 @@ public final class KnownErrors {
   private static final Set<String> KEYS =
       Set.of("writer", "pattern", "cause", "meaning", "fix", "source", "example");
 
-  /** The events whose quote is an error that may name a cause. */
+  /**
+   * The event types whose quoted text is an error message that may identify a cause.
+   */
   private static final Set<EventType> QUOTING =
       Set.of(
           EventType.DIED,
@@ -53,7 +55,9 @@ public final class KnownErrors {
     return ENTRIES;
   }
 
-  /** Returns how the examples of a writer's entries begin. */
+  /**
+   * Returns the prefixes of the example messages in the entries for this writer.
+   */
   public static List<String> beginnings(Writer writer) {
     return ENTRIES.stream()
         .filter(entry -> entry.writer() == writer)
@@ -62,12 +66,16 @@ public final class KnownErrors {
         .toList();
   }
 
-  /** Returns whether a text contains an error of this writer. */
+  /**
+   * Returns whether the text contains a known error from this writer.
+   */
   public static boolean contains(Writer writer, String text) {
     return ENTRIES.stream().anyMatch(entry -> entry.writer() == writer && entry.matches(text));
   }
 
-  /** Returns the same as {@link #contains}, but tries only entries that begin like the message. */
+  /**
+   * Works like {@link #contains}, but tries only entries that have a prefix matching the message.
+   */
   public static boolean isMessageOf(Writer writer, String message) {
     return ENTRIES.stream()
         .filter(entry -> entry.writer() == writer)
@@ -77,7 +85,7 @@ public final class KnownErrors {
 
   /** Marks each event with the known error that it quotes, and returns the same store. */
   public static EventStore classify(EventStore events) {
-    // A crash loop repeats one error with other times and ports.
+    // Cache the lookups, because a crash loop repeats one error with different times and ports.
     Map<String, Optional<KnownError>> seen = new HashMap<>();
     return events.replaceAll(event -> {
       if (!QUOTING.contains(event.type())) {
@@ -109,7 +117,7 @@ public final class KnownErrors {
   }
 
   /**
-   * Parses a table.
+   * Parses a table in the format of {@code known-errors.txt}.
    *
    * @throws IllegalArgumentException if an entry is invalid
    */

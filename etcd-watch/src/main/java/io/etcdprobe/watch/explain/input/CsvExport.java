@@ -12,17 +12,16 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Finds the lines of logs in a CSV file whose first line names the columns.
+ * Extracts log lines from a CSV file with a header row.
  *
- * @param taker takes what it finds
+ * @param taker receives the extracted lines
  */
 public record CsvExport(Taker taker) {
 
   private static final String SEPARATORS = ",;\t";
 
   /**
-   * Whether a file is such a CSV, by its beginning: the first line has names, one of them that of a
-   * column with the lines.
+   * Returns whether the start of a file looks like a CSV log export. The first line must consist of column names, including a message column.
    */
   public static boolean begins(String head) {
     String names = head.lines().findFirst().orElse("");
@@ -47,11 +46,10 @@ public record CsvExport(Taker taker) {
   }
 
   /**
-   * Reads a file to its end and leaves it open.
+   * Reads the stream to its end and leaves it open.
    *
-   * @param head its beginning
-   * @throws IOException if the stream fails, or is no CSV from some place on; what was before
-   *     counts
+   * @param head the start of the file
+   * @throws IOException if the stream fails or contains invalid CSV. Earlier rows have already been delivered.
    */
   @SuppressWarnings("removal") // FastCSV has no other way to accept text after a closing quote.
   public void read(InputStream in, String head) throws IOException {
@@ -84,7 +82,9 @@ public record CsvExport(Taker taker) {
     fields.give(taker);
   }
 
-  /** Whoever opened a stream closes it. */
+  /**
+   * Ignores {@code close()}, because the caller owns the stream.
+   */
   private static final class Unclosed extends FilterInputStream {
 
     Unclosed(InputStream in) {

@@ -4,25 +4,38 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a field beside a line is for, by its name. Stores name the same thing in many ways: {@code
- * pod}, {@code kubernetes.pod_name}, {@code _HOSTNAME}, {@code Computer}.
+ * The meaning of a field in an exported log record, derived from the field name. Log stores use many different names, such as {@code pod}, {@code kubernetes.pod_name}, {@code _HOSTNAME} and {@code Computer}.
  */
 enum FieldMeaning {
   /** The pod that wrote the line. */
   POD("podname", "pod"),
-  /** The host that wrote it. */
+  /**
+   * The host that wrote the line.
+   */
   HOST("hostname", "nodename", "computer", "host", "node", "instance", "vmname"),
-  /** The container on that host. */
+  /**
+   * The container that wrote the line.
+   */
   CONTAINER("containername", "composeservice"),
-  /** What a store calls the source if it knows nothing better. */
+  /**
+   * The log store's generic name for the source, such as a stream or file name.
+   */
   STREAM("logstream", "logstreamname", "instanceid", "filename", "filepath", "source"),
-  /** The program that wrote it. */
+  /**
+   * The program that wrote the line.
+   */
   PROGRAM("syslogidentifier", "comm", "ident", "appname", "program", "processname", "systemdunit"),
-  /** When it was written. */
+  /**
+   * The time when the line was written.
+   */
   TIME,
-  /** The line itself. */
+  /**
+   * The text of the log line.
+   */
   MESSAGE,
-  /** Anything else. */
+  /**
+   * Any other field.
+   */
   OTHER;
 
   private static final List<String> MESSAGES =
@@ -41,7 +54,9 @@ enum FieldMeaning {
           "original",
           "stringvalue");
 
-  /** Times at which something else happened to the line, or to its writer. */
+  /**
+   * Name fragments of time fields that are not the time of writing, such as the ingestion time.
+   */
   private static final List<String> OTHER_TIMES =
       List.of(
           "monotonic",
@@ -54,7 +69,7 @@ enum FieldMeaning {
           "start",
           "up");
 
-  @SuppressWarnings("ImmutableEnumChecker") // List.of
+  @SuppressWarnings("ImmutableEnumChecker") // The list comes from List.of, so it is immutable.
   private final List<String> ends;
 
   FieldMeaning(String... ends) {
@@ -62,9 +77,9 @@ enum FieldMeaning {
   }
 
   /**
-   * The meaning of a field.
+   * Returns the meaning of a field.
    *
-   * @param parent the object that the field is in, such as {@code kubernetes}; empty if none
+   * @param parent the name of the enclosing object, such as {@code kubernetes}, or empty if there is none
    */
   static FieldMeaning of(String parent, String name) {
     String last = letters(name.substring(name.lastIndexOf('.') + 1));

@@ -8,18 +8,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the lines of capnslog in a text that a mail program or a form has set anew: it took out the
- * ends of the lines and put in its own. Each line begins with its time. Use from one thread.
+ * Recovers capnslog lines from text that a mail client or a form has rewrapped, replacing the original line breaks with its own. Each log line starts with a timestamp. Not thread-safe.
  */
 public final class GluedLines {
 
   private static final int LONGEST = 1 << 16;
 
-  /** {@code 2026-12-01 06:30:00.123456 W | }. */
+  /**
+   * Matches the start of a capnslog line, such as {@code 2026-12-01 06:30:00.123456 W | }.
+   */
   private static final Pattern BEGIN =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} [A-Z] \\| ");
 
-  /** The same right behind the end of the line before. */
+  /**
+   * Matches the start of a line that follows the previous line without a line break.
+   */
   private static final Pattern GLUED = Pattern.compile("[\\w\\]!)]" + BEGIN.pattern());
 
   private record Part(int from, long line) {}
@@ -33,13 +36,17 @@ public final class GluedLines {
     this.taker = taker;
   }
 
-  /** Whether a file is such a text, by its beginning. */
+  /**
+   * Returns whether the start of a file looks like rewrapped capnslog output.
+   */
   public static boolean begins(String head) {
     return head.contains(" | ")
         && GLUED.matcher(head.replaceAll("\\s+", " ")).results().limit(2).count() > 1;
   }
 
-  /** Takes a line as it stands in the file. */
+  /**
+   * Adds one physical line of the file and emits the log lines that are now complete.
+   */
   public void line(String line, long number) throws IOException {
     parts.add(new Part(text.length(), number));
     text.append(line.strip()).append(' ');
@@ -56,7 +63,9 @@ public final class GluedLines {
     cut(from);
   }
 
-  /** Gives the last line away. */
+  /**
+   * Emits the last log line.
+   */
   public void end() throws IOException {
     give(0, text.length());
     cut(text.length());

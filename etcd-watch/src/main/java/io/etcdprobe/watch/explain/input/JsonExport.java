@@ -14,14 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Finds the lines of logs in JSON of any shape: records one a line, one after the other over
- * several lines, in an array, or deep within the answer of a server. A record is an object of an
- * array, or one that stands alone. The member of its lines may be named before or behind them. Use
- * from one thread.
+ * Extracts log lines from JSON of any structure. Records may be one per line, span several lines, be in an array, or be nested in a server response. A record is an array element or a top-level object. The member name may come before or after its lines. Not thread-safe.
  */
 public final class JsonExport {
 
-  /** An answer of a store may have all lines of a member in one record. */
+  /**
+   * Limits the buffered lines, because a log store may return all lines of a member in one record.
+   */
   private static final int KEPT_LINES = 2_000;
 
   private static final int BYTE_DIGITS = 3;
@@ -31,19 +30,22 @@ public final class JsonExport {
   private long omitted;
   private long firstLine;
 
-  /** Creates a reader that gives what it finds to the taker. */
+  /**
+   * Creates a reader that passes the extracted lines to the given handler.
+   */
   public JsonExport(Taker taker) {
     this.taker = taker;
   }
 
-  /** {@code kubectl cluster-info dump} writes some lists first, and the logs behind them. */
+  /**
+   * Matches output of {@code kubectl cluster-info dump}, which has JSON lists followed by plain logs.
+   */
   private static final Pattern CLUSTER_DUMP =
       Pattern.compile(
           "\\{\\s*(\"(apiVersion|metadata)\".{0,200})?\"kind\": *\"NodeList\"", Pattern.DOTALL);
 
   /**
-   * Whether a file is JSON as a whole, by its beginning, and not a record a line. {@code [pod/x] }
-   * and {@code {pod="x"} } stand before lines of text.
+   * Returns whether the start of a file looks like multi-line JSON rather than one record per line. {@code [pod/x] } and {@code {pod="x"} } are prefixes of text lines, not JSON.
    */
   public static boolean begins(String head) {
     String text = head.stripLeading();
@@ -59,7 +61,9 @@ public final class JsonExport {
     return whole && !isBroken(text);
   }
 
-  /** Whether a text goes on in the next line: a terminal or a mail program broke it. */
+  /**
+   * Returns whether a JSON string contains a line break, as inserted by a terminal or mail client.
+   */
   private static boolean isBroken(String json) {
     boolean quoted = false;
     for (int i = 0; i < json.length(); i++) {
@@ -76,8 +80,7 @@ public final class JsonExport {
   }
 
   /**
-   * How many records had {@code null} where the line should be. {@code journalctl -o json} writes
-   * so, without {@code --all}, if a line is longer than 4096 bytes.
+   * Returns the number of records whose message was {@code null}. Without {@code --all}, {@code journalctl -o json} writes null for lines longer than 4096 bytes.
    */
   public long omitted() {
     return omitted;
@@ -86,8 +89,7 @@ public final class JsonExport {
   /**
    * Reads a stream to its end and leaves it open.
    *
-   * @throws IOException if the stream fails, or is no JSON from some place on; what was before
-   *     counts
+   * @throws IOException if the stream fails or contains invalid JSON. Earlier lines have already been delivered.
    */
   public void read(InputStream in) throws IOException {
     firstLine = 1;
@@ -104,20 +106,22 @@ public final class JsonExport {
   }
 
   /**
-   * Reads JSON that is one line of a file. If it breaks off, what was before counts.
+   * Parses one line of a file as JSON. If the JSON is truncated, the part before the cut is still used.
    *
-   * @param number of the line, from 1
+   * @param number the line number, starting at 1
    */
   public void line(byte[] bytes, int from, int to, long number) throws IOException {
     firstLine = number;
     try (JsonParser json = factory.createParser(bytes, from, to - from)) {
       values(json);
     } catch (JacksonException cut) {
-      // A long line that was cut, or text behind a brace.
+      // Ignore a truncated line, or plain text after a brace.
     }
   }
 
-  /** The member that a record names beside etcd's own fields; empty if it names none. */
+  /**
+   * Returns the member name found next to etcd's own fields in a record, or an empty string.
+   */
   public static String member(byte[] record, int from, int to) throws IOException {
     String[] member = {""};
     new JsonExport(line -> member[0] = line.member()).line(record, from, to, 1);
@@ -179,8 +183,7 @@ public final class JsonExport {
   }
 
   /**
-   * The value of a pair of {@code key} or {@code field} and {@code value}: a text, or what
-   * OpenTelemetry writes, {@code {"stringValue":"m1"}}.
+   * Reads the value of a key-value object, which has {@code key} or {@code field}, and {@code value}. The value is a string or an OpenTelemetry wrapper such as {@code {"stringValue":"m1"}}.
    */
   private static String plain(JsonParser json) throws IOException {
     if (json.currentToken() != JsonToken.START_OBJECT) {
@@ -199,8 +202,7 @@ public final class JsonExport {
   }
 
   /**
-   * An array holds records, or is a record itself: Loki writes {@code ["1661851157672000000",
-   * "LINE"]}. Journald writes a line with control characters as an array of its bytes.
+   * Reads an array, which either contains records or is a record itself. Loki writes a record as {@code ["1661851157672000000", "LINE"]}. Journald writes a line with control characters as an array of bytes.
    */
   private void array(JsonParser json, String name, StoredFields fields) throws IOException {
     String time = "";
@@ -210,7 +212,7 @@ public final class JsonExport {
         token = json.nextToken()) {
       switch (token) {
         case VALUE_NUMBER_INT -> {
-          // Elasticsearch has times in milliseconds in its arrays, which fit no int.
+          // Elasticsearch arrays contain millisecond timestamps, which do not fit in an int.
           if (json.getTextLength() <= BYTE_DIGITS) {
             bytes.write(json.getIntValue());
           }

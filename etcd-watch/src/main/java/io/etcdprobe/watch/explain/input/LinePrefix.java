@@ -9,14 +9,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The member of a line, by the prefix before etcd's part of it. Journald, syslog, {@code kubectl
- * logs --prefix}, stern, logcli, {@code docker compose logs}, {@code aws logs tail} and others each
- * write it in a way of their own. So every word counts that is neither a time nor a number nor the
- * same for all members.
+ * Identifies the member that logged a line from the prefix before etcd's own output. Journald, syslog, {@code kubectl logs --prefix}, stern, logcli, {@code docker compose logs} and {@code aws logs tail} all use different prefixes. The name therefore consists of all words except times, numbers and words that all members share.
  */
 public final class LinePrefix {
 
-  /** Words that differ between the lines of one member, or are the same for all members. */
+  /**
+   * Words to ignore, because they vary between the lines of one member or are the same for all members.
+   */
   private static final Set<String> PASSED =
       Set.of(
           ("stdout stderr f p debug info notice warn warning error err crit critical fatal panic"
@@ -27,16 +26,20 @@ public final class LinePrefix {
                   + " etcd.log syslog messages var log logs")
               .split(" "));
 
-  /** The program before its process ID, where it is etcd under another name. */
+  /**
+   * Matches a variant of etcd's program name, followed by a process ID.
+   */
   private static final Pattern PROGRAM =
       Pattern.compile("(?:.*[-._])?etcd2?(?:-member|-wrapper)?\\[\\d+]:?");
 
-  /** syslog's facility and level. */
+  /**
+   * Matches a syslog facility and level, such as {@code daemon.info}.
+   */
   private static final Pattern PRIORITY =
       Pattern.compile("<?(?:daemon|user|local\\d)\\.[a-z]+>?:?");
 
   /**
-   * A number behind a name: of the process, or of the line. The end of an IPv6 address is neither.
+   * Matches a process ID or line number after a name, but not the end of an IPv6 address.
    */
   private static final Pattern NUMBERED = Pattern.compile("\\[\\d+]:?$|(?<=^[^:]{1,200}):\\d+:$");
 
@@ -44,7 +47,9 @@ public final class LinePrefix {
 
   private static final String AROUND = "[](){}<>|*#-=\"',;:";
 
-  /** An IPv6 address has so many, or two in a row. */
+  /**
+   * An IPv6 address has this many colons, unless it is shortened with {@code ::}.
+   */
   private static final int IPV6_COLONS = 7;
 
   private byte[] words = new byte[256];
@@ -53,27 +58,33 @@ public final class LinePrefix {
   private String member = "";
   private String program = "";
 
-  /** Begins another source. */
+  /**
+   * Resets the state before a new source is read.
+   */
   public void forget() {
     last = new byte[0];
     member = "";
     program = "";
   }
 
-  /** The member that wrote the line that was looked at last; empty if unknown. */
+  /**
+   * Returns the member that wrote the last parsed line, or an empty string if unknown.
+   */
   public String member() {
     return member;
   }
 
-  /** The program that syslog names in the same line; empty if it names none. */
+  /**
+   * Returns the syslog program name of the last parsed line, or an empty string if there is none.
+   */
   public String program() {
     return program;
   }
 
   /**
-   * Looks at a line.
+   * Parses the prefix of a line.
    *
-   * @param at where etcd's part begins
+   * @param at the index where etcd's own output starts
    */
   public void look(byte[] bytes, int from, int at) {
     if (from == at && last.length == 0) {
@@ -101,7 +112,9 @@ public final class LinePrefix {
     }
   }
 
-  /** Index behind the name of a file and its colon, as grep writes them; else the beginning. */
+  /**
+   * Returns the index after the {@code FILE:} prefix that grep adds, or {@code from} if there is none.
+   */
   private static int behindFile(byte[] bytes, int from, int to) {
     boolean file = false;
     for (int i = from; i < to && bytes[i] != ' ' && bytes[i] != '{'; i++) {
@@ -122,7 +135,9 @@ public final class LinePrefix {
     words[length++] = ' ';
   }
 
-  /** Whether it is a date, a time or another number. An IP address may name a member. */
+  /**
+   * Returns whether a word is a date, a time or another number. IP addresses are excluded because they may identify a member.
+   */
   private static boolean isNumber(byte[] bytes, int from, int to) {
     int dots = 0;
     int digits = 0;
@@ -158,7 +173,9 @@ public final class LinePrefix {
     return String.join(" ", kept);
   }
 
-  /** The part of a word that may name a member: {@code etcd-m3} of {@code [pod/etcd-m3/etcd]}. */
+  /**
+   * Returns the part of a word that may name a member, such as {@code etcd-m3} in {@code [pod/etcd-m3/etcd]}.
+   */
   private static String name(String word) {
     String name = "";
     if (PROGRAM.matcher(word).matches() || PRIORITY.matcher(word).matches()) {

@@ -11,18 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watch configuration of one of many clusters.
+ * Configures how one cluster of a fleet is monitored.
  *
- * @param name its unique name
- * @param labels the user's labels, by name
- * @param endpoints client URLs, at least one
- * @param access credentials for its members
- * @param timeout of each request
- * @param metricsEndpoints where members serve HTTP if they do not serve it together with gRPC
- * @param canary the key that is read, and written if allowed
- * @param discover whether all listed members are watched
- * @param timing of members that do not show their own, or null for etcd's defaults
- * @param sidecars where the members' sidecars listen; {@link MetricsEndpoints#NONE} if unknown
+ * @param name the unique name of the cluster
+ * @param labels the user-defined labels, by name
+ * @param endpoints the client URLs, at least one
+ * @param access the credentials for the members
+ * @param timeout the timeout of each request
+ * @param metricsEndpoints the members' HTTP addresses, if they differ from the gRPC addresses
+ * @param canary the key for test reads and, if allowed, test writes
+ * @param discover whether all members in the member list are monitored
+ * @param timing the election timing to assume for members that do not report theirs, or null for etcd's defaults
+ * @param sidecars the addresses of the members' sidecars, or {@link MetricsEndpoints#NONE} if they are unknown
  */
 public record ClusterPlan(
     String name,
@@ -36,7 +36,9 @@ public record ClusterPlan(
     @Nullable ElectionTiming timing,
     MetricsEndpoints sidecars) {
 
-  /** Takes copies of the collections. */
+  /**
+   * Makes immutable copies of the labels and endpoints.
+   */
   public ClusterPlan {
     labels = Map.copyOf(labels);
     endpoints = List.copyOf(endpoints);

@@ -9,18 +9,26 @@ import io.etcdprobe.watch.live.loop.Watch;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster of a fleet: its watch, its next evaluation and its latest state. */
+/**
+ * Tracks one cluster of a fleet, with its watch, the time of its next evaluation and its latest state.
+ */
 final class ClusterWatch {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** All answers of a round have arrived this long after its start, except hanging ones. */
+  /**
+   * The time after the start of a polling round by which all responses have arrived, unless a request hangs.
+   */
   private static final long ANSWERED_NANOS = 3 * SECOND / 2;
 
-  /** Latest first evaluation after its start, even if some answers are missing. */
+  /**
+   * The maximum delay of the first evaluation. After it, the cluster is evaluated even if responses are missing.
+   */
   private static final long LATEST_NANOS = 5 * SECOND;
 
-  /** Time until invalid credential files are read again. */
+  /**
+   * The delay before a failed cluster is retried, for example after invalid credential files.
+   */
   private static final long RETRY_NANOS = 30 * SECOND;
 
   private final ClusterPlan plan;
@@ -34,16 +42,20 @@ final class ClusterWatch {
 
   private volatile ClusterState state;
 
-  /** Starts the watch of a plan. */
+  /**
+   * Starts a watch for a cluster plan.
+   */
   @FunctionalInterface
   interface Opening {
     Watch open(ClusterPlan plan) throws AccessException;
   }
 
   /**
-   * @param roundNanos time between two rounds of requests
-   * @param startNanos when to begin, a nanoTime tick
-   * @param sidecars of its members
+   * Creates the tracker without starting the watch yet.
+   *
+   * @param roundNanos the time between two polling rounds
+   * @param startNanos the time at which to start, as a nanoTime value
+   * @param sidecars the sidecars of the cluster's members
    */
   ClusterWatch(ClusterPlan plan, long roundNanos, long startNanos, Sidecars sidecars) {
     this.plan = plan;
@@ -61,7 +73,9 @@ final class ClusterWatch {
     return state;
   }
 
-  /** The fdatasyncs of its members in the last day; null while it is not watched. */
+  /**
+   * Returns a heatmap of the members' fdatasyncs in the last day, or null if the cluster is not being watched.
+   */
   @Nullable Heatmap heatmap(Instant now) {
     Watch running = open;
     return running == null
@@ -69,13 +83,17 @@ final class ClusterWatch {
         : running.heatmap().snapshot(now, plan.name(), running.timing().timing());
   }
 
-  /** Returns its recent latencies and statuses, or null while it is not watched. */
+  /**
+   * Returns the cluster's recent latencies and statuses, or null if it is not being watched.
+   */
   @Nullable ClusterHistory history() {
     Watch running = open;
     return running == null ? null : running.history();
   }
 
-  /** The time of its start or next evaluation, a nanoTime tick. */
+  /**
+   * Returns the time at which the watch starts or is evaluated next, as a nanoTime value.
+   */
   synchronized long due() {
     return due;
   }
@@ -84,16 +102,18 @@ final class ClusterWatch {
     due = at;
   }
 
-  /** Sets the latest time of its next evaluation. */
+  /**
+   * Moves the next evaluation to the given time, unless it is already due earlier.
+   */
   synchronized void dueBy(long at) {
     due = at - due < 0 ? at : due;
   }
 
   /**
-   * Starts or evaluates it.
+   * Starts the watch if it is not running yet, and otherwise evaluates the cluster.
    *
-   * @param now a nanoTime tick
-   * @param waking runs when it should be evaluated sooner
+   * @param now the current time, as a nanoTime value
+   * @param waking a callback that runs when the cluster should be evaluated early
    */
   void step(long now, Opening opening, Runnable waking) {
     Watch running = open;
@@ -105,7 +125,7 @@ final class ClusterWatch {
       due(now + SECOND / 4);
       return;
     }
-    // First, so that later answers can make it earlier.
+    // Schedule first, so that responses that arrive from now on can move the evaluation earlier.
     due(afterRound(now));
     WatchReport report = sidecars.complete(running.judge(), waking);
     running.heatmap().mark(report.findings(), report.time());
@@ -115,7 +135,9 @@ final class ClusterWatch {
     }
   }
 
-  /** Checks between two evaluations whether its leader answers. */
+  /**
+   * Checks between two evaluations whether the cluster's leader still responds.
+   */
   void lookAtPulse() {
     Watch running = open;
     if (running != null && running.quiet()) {
@@ -135,19 +157,25 @@ final class ClusterWatch {
     }
   }
 
-  /** Records a failure; it is tried again later. */
+  /**
+   * Records a failure and schedules a retry.
+   */
   void failed(String trouble, long now) {
     state = new ClusterState(plan.name(), plan.labels(), null, trouble);
     due(now + RETRY_NANOS);
   }
 
-  /** When the answers of the next round have arrived. Rounds count from the watch's start. */
+  /**
+   * Returns the time by which the responses of the next round will have arrived. Rounds are counted from the start of the watch.
+   */
   private long afterRound(long now) {
     long into = Math.floorMod(now - startedAt - ANSWERED_NANOS, roundNanos);
     return now - into + roundNanos;
   }
 
-  /** Ends its watch. */
+  /**
+   * Stops watching the cluster and its sidecars.
+   */
   void close() {
     sidecars.close();
     Watch running = open;

@@ -28,33 +28,42 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches many clusters. Each is polled in rounds and evaluated after each round. Clusters with
- * unusual answers are polled each second, up to a limited number. Rounds are spread over the
- * interval.
+ * Monitors many clusters. Each cluster is polled in rounds and evaluated after each round. The rounds of different clusters are staggered. A limited number of clusters with unusual responses are polled every second.
  *
- * <p>One thread starts and evaluates all clusters in turn. A faulty cluster delays only its own
- * requests.
+ * <p>One thread starts and evaluates all clusters in turn. A faulty cluster delays only its own requests.
  */
 public final class Fleet implements AutoCloseable {
 
-  /** Most clusters that are polled each second at the same time. */
+  /**
+   * The maximum number of clusters that are polled every second at the same time.
+   */
   private static final int FULL_RATE = 16;
 
-  /** Most concurrent requests to members that answer, and as many to those that do not. */
+  /**
+   * The limit on concurrent requests. It applies separately to responsive and to unresponsive members.
+   */
   private static final int REQUESTS = 256;
 
-  /** A few clusters start one after the other and need not be spread over the interval. */
+  /**
+   * The maximum delay between the starts of two clusters, because a small fleet does not need to be spread over a whole round.
+   */
   private static final long LONGEST_GAP_NANOS = 100_000_000L;
 
-  /** Delay of an evaluation after an unusual answer, so that the other answers are available. */
+  /**
+   * The delay between an unusual response and the evaluation, which gives the other responses time to arrive.
+   */
   private static final long SOON_NANOS = 250_000_000L;
 
-  /** Interval of the check of all pending reads for a hang. */
+  /**
+   * The interval at which pending reads are checked for hangs.
+   */
   private static final long PULSES_NANOS = 100_000_000L;
 
   private static final long IDLE_NANOS = 1_000_000_000L;
 
-  /** Shorter than the time between two requests, so that a silent sidecar is reported. */
+  /**
+   * The timeout for a sidecar request. It is shorter than the request interval, so that an unresponsive sidecar is reported.
+   */
   private static final Duration SIDECAR_TIMEOUT = Duration.ofSeconds(8);
 
   private final SleepClock clock;
@@ -64,15 +73,21 @@ public final class Fleet implements AutoCloseable {
   private final Sidecars.Source sidecars;
   private final Consumer<ClusterState> judged;
 
-  /** In the order of the plans. Guarded by this. */
+  /**
+   * The clusters by name, in the order of their plans. Guarded by this.
+   */
   private final Map<String, ClusterWatch> clusters = new LinkedHashMap<>();
 
-  /** Clusters without a plan, to be closed. Guarded by this. */
+  /**
+   * The removed clusters that still have to be closed. Guarded by this.
+   */
   private final List<ClusterWatch> left = new ArrayList<>();
 
   private @Nullable Thread thread;
 
-  /** Used by the thread only. */
+  /**
+   * The time of the last liveness check. Only the fleet thread uses it.
+   */
   private long lookedAt;
 
   private volatile boolean closed;
@@ -93,11 +108,10 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Starts without clusters.
+   * Starts a fleet that has no clusters yet.
    *
-   * @param round time between two rounds of requests to a cluster while nothing is unusual
-   * @param judged receives each cluster after each evaluation, on a thread of the fleet; must not
-   *     block
+   * @param round the time between two polling rounds of a cluster while nothing is unusual
+   * @param judged receives a cluster's state after each evaluation. It runs on a fleet thread and must not block.
    */
   public static Fleet start(Duration round, Consumer<ClusterState> judged) {
     Transport transport = Transport.ofMany();
@@ -133,10 +147,10 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * The same with the caller's clock and watches.
+   * Starts a fleet with the given clock and watch factory.
    *
-   * @param shared by the watches; closed at the end
-   * @param sidecars asks the members' sidecars
+   * @param shared the resources that all watches share, which are closed with the fleet
+   * @param sidecars fetches reports from the members' sidecars
    */
   static Fleet start(
       SleepClock clock,
@@ -156,8 +170,7 @@ public final class Fleet implements AutoCloseable {
   }
 
   /**
-   * Watches the clusters of these plans from now on. Watches with an unchanged plan continue;
-   * others end.
+   * Replaces the set of monitored clusters. Watches with an unchanged plan keep running, and the other existing watches are stopped.
    */
   public void follow(Collection<ClusterPlan> plans) {
     synchronized (this) {
@@ -193,7 +206,9 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** Watches one more cluster, or continues if its plan is unchanged. */
+  /**
+   * Starts monitoring a cluster. Does nothing if the cluster is already monitored with the same plan.
+   */
   public void add(ClusterPlan plan) {
     synchronized (this) {
       if (follows(plan)) {
@@ -205,7 +220,9 @@ public final class Fleet implements AutoCloseable {
     wake();
   }
 
-  /** Ends the watch of a cluster. */
+  /**
+   * Stops monitoring a cluster.
+   */
   public void remove(String name) {
     synchronized (this) {
       leave(name);
@@ -213,21 +230,24 @@ public final class Fleet implements AutoCloseable {
     wake();
   }
 
-  /** The present state of all clusters. */
+  /**
+   * Returns the current state of all clusters.
+   */
   public synchronized FleetReport report() {
     return FleetReport.of(
         clock.instant(), clusters.values().stream().map(ClusterWatch::state).toList());
   }
 
-  /** The present state of a cluster; null if no cluster has this name. */
+  /**
+   * Returns the current state of a cluster, or null if no cluster has this name.
+   */
   public synchronized @Nullable ClusterState cluster(String name) {
     ClusterWatch running = clusters.get(name);
     return running == null ? null : running.state();
   }
 
   /**
-   * The fdatasyncs of a cluster's members in the last day; null if no cluster has this name, or if
-   * it is not watched yet.
+   * Returns a heatmap of a cluster's fdatasyncs in the last day, or null if the cluster is unknown or not watched yet.
    */
   public synchronized @Nullable Heatmap heatmap(String name) {
     ClusterWatch running = clusters.get(name);
@@ -253,12 +273,12 @@ public final class Fleet implements AutoCloseable {
         try {
           turn();
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError defect) {
-          // This thread must continue: without it, the reports would no longer change.
+          // Keep the thread alive, because the reports would stop updating without it.
           clock.sleep(IDLE_NANOS);
         }
       }
     } catch (InterruptedException ended) {
-      // Closing.
+      // The fleet is closing.
     }
   }
 
@@ -275,7 +295,9 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** Detects a hanging leader before its next round. */
+  /**
+   * Checks every cluster for a hanging leader, without waiting for its next polling round.
+   */
   private void lookAtPulses() {
     long now = clock.nanoTime();
     if (now - lookedAt >= PULSES_NANOS) {
@@ -303,7 +325,9 @@ public final class Fleet implements AutoCloseable {
                 }));
   }
 
-  /** Runs a step for one cluster and reports its new state. A defect does not affect the others. */
+  /**
+   * Runs a task for one cluster and publishes the new state. An unexpected exception affects only this cluster.
+   */
   private void guarded(ClusterWatch cluster, Runnable work) {
     ClusterState before = cluster.state();
     try {
@@ -316,7 +340,9 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** The cluster that is due first; null without clusters. */
+  /**
+   * Returns the cluster that is due first, or null if there are no clusters.
+   */
   private synchronized @Nullable ClusterWatch next() {
     ClusterWatch first = null;
     for (ClusterWatch cluster : clusters.values()) {
@@ -353,7 +379,7 @@ public final class Fleet implements AutoCloseable {
     try {
       shared.close();
     } catch (Exception ignored) {
-      // It is no longer used.
+      // The shared resources are no longer used, so a failure to close them is harmless.
     }
   }
 }

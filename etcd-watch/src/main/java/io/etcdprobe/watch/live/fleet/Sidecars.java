@@ -18,29 +18,34 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sidecars of a cluster's members. One is asked only while its member has a finding about the
- * disk, the processors or the memory: which processes used them? Call it from one thread.
+ * Queries the sidecars of a cluster's members to find out which processes used the disk, CPU or memory. A sidecar is queried only while its member has a finding about one of these resources. This class is not thread-safe.
  */
 final class Sidecars implements AutoCloseable {
 
-  /** Time between two requests to a sidecar. */
+  /**
+   * The interval between two requests to a sidecar.
+   */
   static final long APART_NANOS = 10_000_000_000L;
 
-  /** The reason if a sidecar has users. A cluster's user and password are for etcd only. */
+  /**
+   * The error shown if a sidecar requires a login. A cluster's user and password are sent only to etcd.
+   */
   private static final String PASSWORD =
       "it requires a password, but a fleet sends none. Require a client certificate instead"
           + " (client_auth_type)";
 
-  /** Asks a sidecar. */
+  /**
+   * Fetches the latest report from a sidecar.
+   */
   @FunctionalInterface
   interface Source {
 
     /**
-     * Blocks until the sidecar has answered.
+     * Requests the sidecar's latest report and blocks until it arrives.
      *
-     * @param plan has the certificates
-     * @param address of the sidecar
-     * @throws SourceException if it gives no report; the message is for the user
+     * @param plan the cluster plan, which provides the certificates
+     * @param address the address of the sidecar
+     * @throws SourceException if the sidecar returns no report. The message is meant for the user.
      * @throws AccessException if the certificates cannot be used
      */
     WatchReport latest(ClusterPlan plan, URI address)
@@ -51,7 +56,9 @@ final class Sidecars implements AutoCloseable {
   private final SleepClock clock;
   private final Source source;
 
-  /** Those that are asked, by their members' names. */
+  /**
+   * The sidecars that are currently being queried, by member name.
+   */
   private final Map<String, Sidecar> asked = new HashMap<>();
 
   Sidecars(ClusterPlan plan, SleepClock clock, Source source) {
@@ -61,20 +68,22 @@ final class Sidecars implements AutoCloseable {
   }
 
   /**
-   * What a sidecar has answered.
+   * Holds a sidecar's report and the time at which it arrived.
    *
-   * @param received by the clock that the cluster's findings have, too
+   * @param received the arrival time, on the same clock as the cluster's findings
    */
   private record Answer(WatchReport report, Instant received) {}
 
-  /** One of them, and what it has answered. */
+  /**
+   * Tracks the requests to one sidecar and its latest response.
+   */
   private final class Sidecar {
 
     private final URI address;
     private @Nullable Thread thread;
     private long askedAt;
 
-    // Written by the thread.
+    // These fields are written by the request thread.
     private volatile @Nullable Answer latest;
     private volatile String trouble = "";
 
@@ -108,7 +117,8 @@ final class Sidecars implements AutoCloseable {
 
     private Finding complete(Finding finding) {
       Answer answer = latest;
-      // The sidecar drops a name with its stall, so an old answer must not keep it.
+      // The sidecar stops naming a process when the stall is over, so an old response must not be
+      // used.
       boolean current =
           answer != null
               && !answer.received().isBefore(finding.since())
@@ -124,9 +134,9 @@ final class Sidecars implements AutoCloseable {
   }
 
   /**
-   * The report with the users of the members' machines, as far as their sidecars have answered.
+   * Returns the report with the resource-consuming processes that the sidecars have reported so far.
    *
-   * @param answered runs on another thread when there is a new answer
+   * @param answered a callback that runs on another thread when a request completes
    */
   WatchReport complete(WatchReport report, Runnable answered) {
     Set<String> concerned =
@@ -166,8 +176,7 @@ final class Sidecars implements AutoCloseable {
   }
 
   /**
-   * Why the sidecar of a member does not answer that has a finding which needs action, in one
-   * sentence; empty if all of these answer.
+   * Returns one sentence that explains why a sidecar is not responding, or an empty string if all respond. Only the sidecars of members with a finding that needs action are considered.
    */
   String trouble(WatchReport report) {
     return report.findings().stream()

@@ -1,7 +1,5 @@
 /**
- * Many clusters watched by one process. A {@link io.etcdprobe.watch.live.fleet.ClusterPlan} is the
- * configuration of one of them, and {@link io.etcdprobe.watch.live.fleet.Fleet} follows a list of
- * plans:
+ * Monitors many clusters from one process. A {@link io.etcdprobe.watch.live.fleet.ClusterPlan} configures one cluster, and {@link io.etcdprobe.watch.live.fleet.Fleet} monitors a list of plans:
  *
  * <pre>{@code
  * try (Fleet fleet = Fleet.start(Duration.ofSeconds(15), state -> {})) {

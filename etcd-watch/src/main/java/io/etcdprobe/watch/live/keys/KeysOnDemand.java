@@ -15,42 +15,44 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the written keys for two seconds when they may explain a suspicion, so that they are
- * known when it becomes a finding. It repeats that every five minutes, and sooner if a database
- * starts to grow or grows much faster.
+ * Samples the written keys for 2s when they may explain a suspected problem, so that they are known by the time it becomes a finding. Sampling is repeated every five minutes, or sooner if a database starts to grow or grows much faster.
  *
- * <p>A finding names keys only from a sample that was taken while it lasted. A finding about space
- * needs a sample that accounts for a measured growth. Call this class from one thread.
+ * <p>A finding names keys only from a sample that was taken while the finding was active. A finding about database size also requires that the sample accounts for the measured growth. This class is not thread-safe.
  */
 public final class KeysOnDemand implements AutoCloseable {
 
-  /** Long enough for a few writes of a key that floods, and over before a finding begins. */
+  /**
+   * The duration of a sample. It is long enough to see a few writes to a hot key, and short enough to finish before a finding is raised.
+   */
   static final long WATCHED_NANOS = 2_000_000_000L;
 
   static final long APART_NANOS = 300_000_000_000L;
 
-  /** The shortest time between two samples. */
+  /**
+   * The minimum time between two samples.
+   */
   static final long LEAST_APART_NANOS = APART_NANOS / 10;
 
   /**
-   * How long a sample is used. Nothing is written at the quota, so the last one before it counts.
+   * The maximum age of a usable sample. Writes stop at the quota, so the last sample before that point must stay valid.
    */
   static final long VALID_NANOS = 2 * APART_NANOS;
 
   /**
-   * How long a finding waits for a watch that is under way. Lines and events have only the text
-   * with which a finding begins.
+   * The maximum time that a new finding waits for a running sample. Log lines and events contain only the initial text of a finding.
    */
   static final long AWAITED_NANOS = 6_000_000_000L;
 
-  /** Makes a watch on the keys of a member. */
+  /**
+   * Watches the keys of a member.
+   */
   @FunctionalInterface
   public interface Source {
 
     /**
-     * Blocks until it is over.
+     * Runs a key watch and blocks until it finishes.
      *
-     * @param nanos how long to watch
+     * @param nanos the duration of the watch
      */
     ReadResult<KeyActivity> watch(URI endpoint, long nanos) throws InterruptedException;
   }
@@ -63,22 +65,26 @@ public final class KeysOnDemand implements AutoCloseable {
   private @Nullable URI endpoint;
   private List<Finding> shown = List.of();
 
-  // The reported growth in bytes per second, now and when the latest sample began.
+  // The reported database growth in bytes per second, currently and at the start of the latest
+  // sample.
   private double growth;
   private double sampledGrowth;
 
-  /** The sample that accounted for the last measured growth; null if none did. */
+  /**
+   * The sample that accounted for the last measured growth, or null if none did.
+   */
   private @Nullable ReadResult<KeyActivity> ofGrowth;
 
-  // Written by the thread.
+  // These fields are written by the sampling thread.
   private volatile @Nullable ReadResult<KeyActivity> latest;
   private volatile boolean refused;
   private volatile boolean running;
 
   /**
-   * @param clock by which the source works
-   * @param awaited whether findings that are not critical may begin some seconds later, so that
-   *     they begin with the keys
+   * Creates a sampler that is idle until a problem is suspected.
+   *
+   * @param clock the clock, which must be the one that the source uses
+   * @param awaited whether non-critical findings may be delayed by a few seconds, so that their initial text includes the keys
    */
   public KeysOnDemand(SleepClock clock, Source source, boolean awaited) {
     this.clock = clock;
@@ -87,10 +93,10 @@ public final class KeysOnDemand implements AutoCloseable {
   }
 
   /**
-   * Starts a watch if it is needed and due.
+   * Starts a key watch if one is needed and due.
    *
-   * @param suspected causes of findings, and of suspicions that may become findings
-   * @param endpoint of the member to ask
+   * @param suspected the causes of current findings and of suspected problems that may become findings
+   * @param endpoint the endpoint of the member to watch
    */
   public void look(Set<Cause> suspected, URI endpoint) {
     this.endpoint = endpoint;
@@ -119,16 +125,16 @@ public final class KeysOnDemand implements AutoCloseable {
         latest = result;
       }
     } catch (InterruptedException closed) {
-      // Nobody needs the result.
+      // The sampler was closed, so the result is not needed.
     } finally {
       running = false;
     }
   }
 
   /**
-   * The findings, with the keys that were written most where these may explain them.
+   * Returns the findings, with the most written keys added to those that the keys may explain.
    *
-   * @param wall the present time, as in {@link Finding#since}
+   * @param wall the current wall clock time, comparable to {@link Finding#since}
    */
   public List<Finding> addTo(List<Finding> findings, Instant wall) {
     matchGrowth(findings, wall);
@@ -141,7 +147,9 @@ public final class KeysOnDemand implements AutoCloseable {
     return shown;
   }
 
-  /** Checks the latest sample against the reported growth, and replaces it if it is out of date. */
+  /**
+   * Checks whether the latest sample accounts for the reported growth, and takes a new sample if it is out of date.
+   */
   private void matchGrowth(List<Finding> findings, Instant wall) {
     List<Finding> growing =
         findings.stream().filter(finding -> KeyEvidence.growth(finding) > 0).toList();

@@ -1,4 +1,6 @@
-/** Short watches on the keys of a cluster, when a finding needs them. */
+/**
+ * Runs short watches on a cluster's keys when a finding needs to name the most written keys.
+ */
 @NullMarked
 package io.etcdprobe.watch.live.keys;
 

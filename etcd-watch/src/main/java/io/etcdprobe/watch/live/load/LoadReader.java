@@ -18,23 +18,27 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the load of a live member by two readings of its metrics. */
+/**
+ * Measures the load of a running member by comparing two readings of its metrics.
+ */
 public final class LoadReader {
 
   private final SleepClock clock;
 
   /**
-   * @param clock to sleep by between the readings
+   * Creates a load reader.
+   *
+   * @param clock the clock used to sleep between the two readings
    */
   public LoadReader(SleepClock clock) {
     this.clock = clock;
   }
 
   /**
-   * Measures a member. An error is a line for the user with the endpoint.
+   * Measures the load of a member. An error is one line for the user and names the endpoint.
    *
-   * @param nanos length of the measurement, above 0
-   * @param scale for {@link CopiedLoad}
+   * @param nanos the duration of the measurement, greater than 0
+   * @param scale the scale factor to store in the {@link CopiedLoad}
    */
   public ReadResult<CopiedLoad> read(MemberSource member, URI endpoint, long nanos, double scale)
       throws InterruptedException {

@@ -24,8 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a cluster writes, by a watch on the keys of one member, and reads meanwhile how the
- * databases of all given members grow.
+ * Counts a cluster's writes by watching the keys of one member, and meanwhile measures the database growth of all given members.
  */
 public final class TopReader {
 
@@ -37,16 +36,20 @@ public final class TopReader {
   private volatile @Nullable KeyWatch watch;
 
   /**
-   * @param sources makes the connections
-   * @param endpoints client URLs, at least one
-   * @throws IllegalArgumentException if one is no client URL; the message is for the user
+   * Creates a reader for the given members.
+   *
+   * @param sources creates the connections
+   * @param endpoints the client URLs, at least one
+   * @throws IllegalArgumentException if an endpoint is not a client URL. The message is meant for the user.
    */
   public TopReader(MemberSources sources, List<URI> endpoints) {
     this.sources = sources;
     endpoints.forEach(endpoint -> members.add(new Member(endpoint, sources.source(endpoint))));
   }
 
-  /** Ends the reading early, from another thread. What was counted until then is the result. */
+  /**
+   * Stops the measurement early from another thread. The result contains what has been counted so far.
+   */
   public void stop() {
     stopped.countDown();
     KeyWatch running = watch;
@@ -56,9 +59,9 @@ public final class TopReader {
   }
 
   /**
-   * Counts. An error is a line for the user. Call it once.
+   * Counts the writes and returns the report, or a one-line error for the user. Call this method only once.
    *
-   * @param nanos how long, above 0
+   * @param nanos the duration of the measurement, greater than 0
    */
   public ReadResult<TopReport> read(Tool tool, KeyWatch.Request request, long nanos)
       throws InterruptedException {
@@ -101,7 +104,9 @@ public final class TopReader {
     }
   }
 
-  /** A follower, as the leader has more to do; else a member that answers; else the first one. */
+  /**
+   * Returns the endpoint to watch. Prefers a follower, because the leader is busier, then any voting member that responds, then the first endpoint.
+   */
   private URI quietest() {
     URI answering = null;
     for (Member member : members) {
@@ -116,7 +121,9 @@ public final class TopReader {
     return answering == null ? members.getFirst().endpoint : answering;
   }
 
-  /** Reads a member's metrics on a thread of its own. */
+  /**
+   * Polls one member's metrics on a dedicated thread.
+   */
   private final class Member {
 
     private final URI endpoint;
@@ -153,7 +160,7 @@ public final class TopReader {
         } while (!ends
             && (stopped.await(READ_EVERY_NANOS, TimeUnit.NANOSECONDS) || stopped.getCount() > 0));
       } catch (InterruptedException ended) {
-        // What was read counts.
+        // Keep the readings taken so far.
       }
     }
 
@@ -171,7 +178,9 @@ public final class TopReader {
       }
     }
 
-    /** Waits for the last reading; null if there are fewer than two. */
+    /**
+     * Waits for the last reading and returns the database growth, or null if there are fewer than two readings.
+     */
     @Nullable DatabaseGrowth end() throws InterruptedException {
       if (thread != null) {
         thread.join();

@@ -1,4 +1,6 @@
-/** Measures the load of a live member, for {@code disk --like}. */
+/**
+ * Measures the load of a running member, for {@code disk --like}.
+ */
 @NullMarked
 package io.etcdprobe.watch.live.load;
 

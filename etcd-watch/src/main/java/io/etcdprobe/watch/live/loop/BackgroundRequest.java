@@ -5,7 +5,9 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** A rare request that runs in a background thread, one at a time. Use it from one thread. */
+/**
+ * Runs an infrequent request in a background thread, one at a time. Call its methods from a single thread.
+ */
 final class BackgroundRequest<T> {
 
   private final SleepClock clock;
@@ -19,10 +21,10 @@ final class BackgroundRequest<T> {
   }
 
   /**
-   * Starts the request unless it is running or its latest result is recent enough.
+   * Starts the request unless it is already running or its latest result is recent enough.
    *
-   * @param answerNanos how long a response is recent enough
-   * @param failureNanos the same for a failure
+   * @param answerNanos the time after which a successful request is repeated
+   * @param failureNanos the time after which a failed request is repeated
    */
   void refresh(long answerNanos, long failureNanos, Callable<ReadResult<T>> request) {
     if (running || !olderThan(answerNanos, failureNanos)) {
@@ -37,7 +39,7 @@ final class BackgroundRequest<T> {
               try {
                 latest = MemberSampler.guarded(clock, request);
               } catch (InterruptedException closed) {
-                // The watch has ended.
+                // The watch was closed.
               } finally {
                 running = false;
               }
@@ -53,12 +55,16 @@ final class BackgroundRequest<T> {
     return running;
   }
 
-  /** Returns the latest result; null before the first one. */
+  /**
+   * Returns the latest result, or null before the first one.
+   */
   @Nullable ReadResult<T> latest() {
     return latest;
   }
 
-  /** Returns the latest response; null before the first one, and after a failure. */
+  /**
+   * Returns the latest response, or null if no request has finished yet or the latest one failed.
+   */
   @Nullable T answer() {
     ReadResult<T> last = latest;
     return last == null ? null : last.answer();

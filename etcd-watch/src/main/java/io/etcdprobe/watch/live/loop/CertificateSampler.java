@@ -17,11 +17,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads the certificates at the members' client and peer URLs. That takes a handshake of its own,
- * because an open connection keeps the certificate with which it began.
+ * Reads the certificates at the members' client and peer URLs. Each read needs a new TLS handshake, because an open connection keeps the certificate that it started with.
  *
- * <p>It reads hourly, and more often as a renewal comes due, so that a certificate is not reported
- * after it was rotated. Use it from one thread.
+ * <p>Certificates are read hourly, and more often as their renewal comes due, so that a certificate is not reported after it was rotated. This class is not thread-safe.
  */
 final class CertificateSampler implements AutoCloseable {
 
@@ -33,7 +31,9 @@ final class CertificateSampler implements AutoCloseable {
   private final SleepClock clock;
   private final ClusterMembers members;
 
-  /** By URL. */
+  /**
+   * The certificate requests, by URL.
+   */
   private Map<String, BackgroundRequest<List<Certificate>>> requests = Map.of();
 
   CertificateSampler(SleepClock clock, ClusterMembers members) {
@@ -41,7 +41,9 @@ final class CertificateSampler implements AutoCloseable {
     this.members = members;
   }
 
-  /** An https URL of a member. */
+  /**
+   * Identifies an https URL of a member whose certificate is read.
+   */
   private record Target(Use use, String member, String url) {}
 
   private List<Target> targets() {
@@ -60,16 +62,17 @@ final class CertificateSampler implements AutoCloseable {
     return targets;
   }
 
-  /** Any source can read any URL, also while its own member does not respond. */
+  /**
+   * Returns an arbitrary source. Any source can read any URL, even if its own member is not responding.
+   */
   private MemberSource source() {
     return members.samplers().iterator().next().source;
   }
 
   /**
-   * Starts the requests that are due, and returns the chains that the latest ones have read. Peer
-   * certificates whose dates nobody checks are left out.
+   * Starts the requests that are due, and returns the most recently read certificate chains. Peer certificates are omitted if the members do not verify their dates.
    *
-   * @param onDemand whether somebody asks whether a member may be stopped
+   * @param onDemand whether a can-stop check is in progress
    */
   List<CertificateChain> update(Instant now, boolean onDemand) {
     MemberSource source = source();
@@ -97,7 +100,9 @@ final class CertificateSampler implements AutoCloseable {
     return chains;
   }
 
-  /** Returns the time until the first renewal is overdue, within the limits. */
+  /**
+   * Returns the time until the first renewal in the chain is overdue, clamped to between one minute and one hour.
+   */
   private static Duration interval(List<Certificate> chain, Instant now) {
     long seconds =
         chain.stream()
@@ -119,7 +124,9 @@ final class CertificateSampler implements AutoCloseable {
     return results;
   }
 
-  /** Returns whether a request is under way. */
+  /**
+   * Returns whether a request is in progress.
+   */
   boolean busy() {
     return requests.values().stream().anyMatch(BackgroundRequest::running);
   }

@@ -1,9 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 /**
- * Detects jumps of the wall clock against the monotonic clock. While a machine is suspended, its
- * monotonic clock stands still, so that is a jump too. Call {@link #look} every second or two, from
- * one thread.
+ * Detects jumps of the wall clock relative to the monotonic clock. A machine suspend also counts as a jump, because it stops the monotonic clock. Call {@link #look} every second or two, from a single thread.
  */
 final class ClockJumpDetector {
 
@@ -17,12 +15,11 @@ final class ClockJumpDetector {
   private long jumpedAt;
 
   /**
-   * Compares the clocks.
+   * Compares the two clocks and returns the most recent jump.
    *
-   * @param now monotonic
-   * @param wallNanos the same moment of the wall clock, nanoseconds since the epoch
-   * @return the latest jump within the last minute, nanoseconds, forwards if positive; 0 if there
-   *     was none
+   * @param now the monotonic time, in nanoseconds
+   * @param wallNanos the wall clock time at the same moment, in nanoseconds since the epoch
+   * @return the latest jump within the last minute in nanoseconds (positive means forward), or 0 if there was none
    */
   long look(long now, long wallNanos) {
     if (jumps(now, wallNanos)) {
@@ -33,7 +30,9 @@ final class ClockJumpDetector {
     return jumped ? jumpNanos : 0;
   }
 
-  /** Compares the clocks, and returns whether they jumped since the last comparison. */
+  /**
+   * Compares the two clocks and returns whether the wall clock jumped since the last comparison.
+   */
   boolean jumps(long now, long wallNanos) {
     long difference = wallNanos - now;
     boolean jumps = looked && Math.abs(difference - ahead) > JUMP_NANOS;

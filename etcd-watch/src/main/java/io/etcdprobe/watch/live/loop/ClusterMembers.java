@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster: which endpoints are watched, the member at each, and those that join or
- * leave. Not thread-safe.
+ * Tracks which endpoints of a cluster are watched, which member is at each, and which members join or leave. This class is not thread-safe.
  */
 final class ClusterMembers {
 
@@ -34,11 +33,15 @@ final class ClusterMembers {
   private final MembershipTracker tracker = new MembershipTracker();
   private final Map<URI, MemberSampler> samplers = new LinkedHashMap<>();
 
-  /** The cluster's own list; null if no member ever gave one. */
+  /**
+   * The cluster's member list, or null if no member has returned one yet.
+   */
   private @Nullable ReadResult<List<MemberInfo>> list;
 
   /**
-   * @param leaders is cleared when it may have seen another cluster's leaders
+   * Starts polling the configured endpoints.
+   *
+   * @param leaders the leader log, which is cleared when it may contain another cluster's leaders
    * @param sampling starts polling an endpoint
    */
   ClusterMembers(WatchOptions options, LeaderLog leaders, Function<URI, MemberSampler> sampling) {
@@ -53,7 +56,9 @@ final class ClusterMembers {
     samplers.put(endpoint, sampling.apply(endpoint));
   }
 
-  /** The samplers of all watched endpoints. */
+  /**
+   * Returns the samplers of all watched endpoints.
+   */
   Collection<MemberSampler> samplers() {
     return samplers.values();
   }
@@ -62,17 +67,23 @@ final class ClusterMembers {
     return samplers.values().stream().map(sampler -> sampler.member).toList();
   }
 
-  /** The member at the first endpoint, which is the local one if any is. */
+  /**
+   * Returns the member at the first endpoint. If there is a local member, it is this one.
+   */
   WatchedMember first() {
     return samplers.values().iterator().next().member;
   }
 
-  /** The cluster's own member list; empty if unknown. */
+  /**
+   * Returns the cluster's member list, or an empty list if it is unknown.
+   */
   List<MemberInfo> listed() {
     return list == null || list.answer() == null ? List.of() : list.answer();
   }
 
-  /** Returns the member list, or else the first failure to read it; null if there is neither. */
+  /**
+   * Returns the member list if it is known, otherwise the first failure to read it, or null if there is neither.
+   */
   @Nullable ReadResult<List<MemberInfo>> list() {
     if (list != null) {
       return list;
@@ -105,8 +116,7 @@ final class ClusterMembers {
   }
 
   /**
-   * Returns the source of a member that is up to date, or without a quorum of any that responds;
-   * null if none does, or while the member list has not been requested.
+   * Returns the source of an up-to-date member or, without a quorum, of any member that responds. Returns null if no member responds or the member list has not been requested yet.
    */
   @Nullable MemberSource anySource() {
     if (list() == null) {
@@ -143,10 +153,9 @@ final class ClusterMembers {
   }
 
   /**
-   * Recognises the member at each endpoint by the latest answers. Then it watches members that
-   * joined, and stops watching those that it found itself and that left.
+   * Identifies the member at each endpoint from the latest responses. Then starts watching members that joined, and stops watching discovered members that left.
    *
-   * @param now of the monotonic clock, nanoseconds
+   * @param now the monotonic time, in nanoseconds
    */
   void update(long now) {
     recogniseProxies();
@@ -178,11 +187,9 @@ final class ClusterMembers {
   }
 
   /**
-   * The latest member list of the cluster, however old: one that is down is as large as before. A
-   * member that is cut off does not receive changes of the membership, so its list counts only if
-   * there is no other.
+   * Returns the latest member list regardless of its age, because a cluster that is down keeps its size. A partitioned member misses membership changes, so its list should be used only if there is no other.
    *
-   * @param led whether to use only lists of members that had a leader
+   * @param led whether to use only lists from members that had a leader
    */
   private @Nullable ReadResult<List<MemberInfo>> latestList(boolean led) {
     ReadResult<List<MemberInfo>> latest = null;
@@ -204,8 +211,7 @@ final class ClusterMembers {
   }
 
   /**
-   * Names a member. One that no longer answers keeps its name. If it left the cluster and the list
-   * has its endpoint for another one, that one has replaced it.
+   * Sets the ID and name of a member. An unresponsive member keeps its name, unless it left the cluster and the member list shows another member at its endpoint.
    */
   private void identify(WatchedMember member) {
     if (member.unwatched != null) {
@@ -229,8 +235,7 @@ final class ClusterMembers {
   }
 
   /**
-   * Recognises a given endpoint at which nobody answers since its member left the cluster. That is
-   * not a member that is down.
+   * Detects a configured endpoint that stopped responding because its member left the cluster, so that it is not reported as a member that is down.
    */
   private void recogniseLeft(WatchedMember member) {
     URI endpoint = member.endpoint;
@@ -268,8 +273,8 @@ final class ClusterMembers {
         left.close();
       }
     }
-    // Before its status was asked for, a member may already be watched at an endpoint that is not
-    // among its own URLs.
+    // Wait until each endpoint is identified or its status was requested, because a member may
+    // already be watched at an address that it does not advertise.
     if (watched().stream()
         .allMatch(member ->
             !member.id.isEmpty() || member.unwatched != null || member.status.latest() != null)) {
@@ -277,14 +282,18 @@ final class ClusterMembers {
     }
   }
 
-  /** The identifiers of the members found, by endpoint. */
+  /**
+   * Returns the IDs of the identified members, by endpoint.
+   */
   private Map<URI, String> ids() {
     return watched().stream()
         .filter(member -> !member.id.isEmpty())
         .collect(Collectors.toMap(member -> member.endpoint, member -> member.id));
   }
 
-  /** The watched members. One that was met at two addresses counts once. */
+  /**
+   * Returns the watched members. A member that is reachable at two addresses is included once.
+   */
   Collection<WatchedMember> met() {
     Map<String, WatchedMember> met = new LinkedHashMap<>();
     for (WatchedMember member : watched()) {
@@ -298,12 +307,16 @@ final class ClusterMembers {
     return met.values();
   }
 
-  /** The size of the cluster, as far as known. */
+  /**
+   * Returns the size and composition of the cluster, as far as they are known.
+   */
   Membership membership(List<MemberWindow> members, long now) {
     return tracker.membership(listed(), members, now);
   }
 
-  /** The latest alarms of the cluster; empty if they are too old, or were disarmed since. */
+  /**
+   * Returns the cluster's latest alarms, or an empty list if the reading is too old or the alarms were disarmed since.
+   */
   List<Alarm> alarms(long now) {
     ReadResult<List<Alarm>> latest = null;
     for (WatchedMember member : watched()) {
@@ -321,7 +334,9 @@ final class ClusterMembers {
         : latest.answer();
   }
 
-  /** Returns whether a test write succeeded after this time. An alarm would have blocked it. */
+  /**
+   * Returns whether a test write succeeded after the given time, which an active alarm would have prevented.
+   */
   private boolean wroteAfter(long nanos) {
     return watched().stream()
         .filter(member -> !member.foreign())
@@ -329,7 +344,9 @@ final class ClusterMembers {
         .anyMatch(put -> put != null && put.ok() && put.startNanos() - nanos > 0);
   }
 
-  /** Endpoints that are not a member's, and listed members that are not watched. */
+  /**
+   * Returns the endpoints that do not belong to a member, and the listed members that are not watched.
+   */
   List<UnwatchedMember> unwatched() {
     List<UnwatchedMember> unwatched = new ArrayList<>();
     for (WatchedMember member : watched()) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A member's stalls of the last day, kept longer than readings. Any thread may use it. */
+/**
+ * Keeps a member's WAL stalls for one day, which is longer than readings are kept. This class is thread-safe.
+ */
 final class DailyStalls {
 
   private static final long DAY_NANOS = 86_400_000_000_000L;
@@ -26,17 +28,21 @@ final class DailyStalls {
   private final Deque<WalStall> stalls = new ArrayDeque<>();
   private @Nullable MetricsReading before;
 
-  /** When {@link #before} was requested. */
+  /**
+   * The time at which {@link #before} was requested.
+   */
   private long beforeNanos;
 
-  /** The mean of the last reading with enough events and no stall, seconds. */
+  /**
+   * The mean fdatasync duration in seconds, from the last reading that had enough events and no stall.
+   */
   private double usual = Double.NaN;
 
   /**
-   * @param stallNanos length from which a stall is kept
-   * @param fsyncs receives the fdatasyncs between two readings, and about the longest of them in
-   *     nanoseconds. After an outage as long as a column of the heat map it is not known when they
-   *     were, and they are left out
+   * Creates an empty stall history.
+   *
+   * @param stallNanos the minimum duration of a stall that is kept
+   * @param fsyncs receives the fdatasyncs between two readings and the estimated duration of the slowest, in nanoseconds. It is not called after a gap of one heatmap column or more, because the time of the fdatasyncs is then unknown.
    */
   DailyStalls(long stallNanos, ObjLongConsumer<Buckets> fsyncs) {
     this.fsyncs = fsyncs;
@@ -44,10 +50,9 @@ final class DailyStalls {
   }
 
   /**
-   * Adds a reading.
+   * Adds a metrics reading and records a stall if it shows one.
    *
-   * @return about the longest WAL fdatasync since the reading before, nanoseconds; 0 if it is
-   *     unknown
+   * @return the estimated duration of the slowest WAL fdatasync since the previous reading in nanoseconds, or 0 if it is unknown
    */
   synchronized long see(ReadResult<MetricsReading> outcome) {
     MetricsReading now = outcome.answer();
@@ -78,15 +83,17 @@ final class DailyStalls {
     return nanos;
   }
 
-  /** Begins anew with the next reading, as the time since the last one is unknown. */
+  /**
+   * Discards the previous reading, because the time that has passed since then is unknown.
+   */
   synchronized void interrupt() {
     before = null;
   }
 
   /**
-   * The stalls of the last day, oldest first.
+   * Returns the stalls of the last day, oldest first.
    *
-   * @param now a tick of the monotonic clock
+   * @param now the monotonic time, in nanoseconds
    */
   synchronized List<WalStall> all(long now) {
     while (!stalls.isEmpty() && now - stalls.getFirst().atNanos() > DAY_NANOS) {

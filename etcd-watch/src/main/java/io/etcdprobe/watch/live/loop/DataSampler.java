@@ -25,11 +25,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Takes the readings of a {@link DataComparison}. Use it from one thread.
+ * Collects the readings for a {@link DataComparison}. This class is not thread-safe.
  *
- * <p>The regular reads of two members are seconds apart, so on a busy cluster they miss a small
- * difference of revisions. A series of reads without pauses shows it. A hash is expensive, so it is
- * requested only during a CORRUPT alarm, after a difference was found, or for can-stop.
+ * <p>The regular reads of two members are seconds apart, so on a busy cluster they miss a small difference in revisions. A series of back-to-back reads detects it. Hashes are expensive, so they are requested only during a CORRUPT alarm, after a difference was found, or for can-stop.
  */
 final class DataSampler implements AutoCloseable {
 
@@ -37,8 +35,7 @@ final class DataSampler implements AutoCloseable {
   private static final long ON_DEMAND_NANOS = 60 * Lookback.SECOND;
 
   /**
-   * A member commits nothing to its database while it computes a hash, about 40ms for 100 MB of
-   * large values. So a larger database is hashed only if the CORRUPT alarm blocks writes anyway.
+   * The largest database that is hashed, unless the CORRUPT alarm already blocks writes. A member cannot commit to its database while it computes a hash, which takes about 40ms per 100 MB of large values.
    */
   private static final long LARGEST_HASHED_BYTES = 128_000_000;
 
@@ -46,21 +43,29 @@ final class DataSampler implements AutoCloseable {
   private final String key;
   private final BackgroundRequest<List<RevisionRead>> revisions;
 
-  /** The members in the latest series of reads. */
+  /**
+   * The IDs of the members in the latest series of reads.
+   */
   private Set<String> visited = Set.of();
 
-  /** The hashes that are being computed, by member ID. They count once all have ended. */
+  /**
+   * The running hash requests, by member ID. Their results are used once all have finished.
+   */
   private final Map<String, BackgroundRequest<DataHash>> pending = new HashMap<>();
 
   private final Map<String, DataHash> hashes = new HashMap<>();
 
-  /** The members whose hash was requested last, including those whose request failed. */
+  /**
+   * The IDs of the members in the latest round of hash requests, including those whose request failed.
+   */
   private final Set<String> hashed = new HashSet<>();
 
   private long hashedAt;
 
   /**
-   * @param key that the reads ask for; it need not exist
+   * Creates a sampler that has no readings yet.
+   *
+   * @param key the key to read, which does not have to exist
    */
   DataSampler(SleepClock clock, String key) {
     this.clock = clock;
@@ -68,7 +73,9 @@ final class DataSampler implements AutoCloseable {
     this.revisions = new BackgroundRequest<>(clock);
   }
 
-  /** Returns the latest readings. */
+  /**
+   * Returns the latest revisions and hashes.
+   */
   DataComparison latest() {
     if (hashing() && pending.values().stream().noneMatch(BackgroundRequest::running)) {
       hashes.clear();
@@ -87,7 +94,9 @@ final class DataSampler implements AutoCloseable {
     return !pending.isEmpty();
   }
 
-  /** Returns whether a request is under way. */
+  /**
+   * Returns whether a request is in progress.
+   */
   boolean busy() {
     return hashing() || revisions.running();
   }
@@ -95,9 +104,9 @@ final class DataSampler implements AutoCloseable {
   /**
    * Starts the requests that are due.
    *
-   * @param sources of the members that responded to their latest linearizable read, by member ID
-   * @param suspected whether the readings so far show a difference
-   * @param onDemand whether somebody asks whether a member may be stopped
+   * @param sources the sources of the members that responded to their latest linearizable read, by member ID
+   * @param suspected whether the readings so far show a difference between members
+   * @param onDemand whether a can-stop check is in progress
    */
   void refresh(
       ClusterWindow window,
@@ -109,7 +118,7 @@ final class DataSampler implements AutoCloseable {
     }
     long every = onDemand ? ON_DEMAND_NANOS : ROUTINE_NANOS;
     if (!revisions.running()) {
-      // A member that joins or returns may bring other data.
+      // Read immediately if a member joined or came back, because it may have different data.
       boolean now = suspected || !visited.containsAll(sources.keySet());
       visited = Set.copyOf(sources.keySet());
       revisions.refresh(now ? 0 : every, every, () -> readInTurn(sources));
@@ -132,7 +141,9 @@ final class DataSampler implements AutoCloseable {
     }
   }
 
-  /** Visits all members twice, so that each one is read between two reads of each other one. */
+  /**
+   * Reads the revision of every member twice, so that each member is read between two reads of every other member.
+   */
   private ReadResult<List<RevisionRead>> readInTurn(Map<String, MemberSource> sources) {
     long start = clock.nanoTime();
     List<RevisionRead> reads = new ArrayList<>();
@@ -144,7 +155,9 @@ final class DataSampler implements AutoCloseable {
     return ReadResult.answered(start, clock.nanoTime(), List.copyOf(reads));
   }
 
-  /** Returns whether its port was closed since it was hashed, so that its data may be new. */
+  /**
+   * Returns whether the member has refused a connection since it was hashed, so that it may have restarted with different data.
+   */
   private boolean restarted(MemberWindow member) {
     return member.raft().stream()
         .filter(result -> result.startNanos() - hashedAt > 0)
@@ -153,8 +166,7 @@ final class DataSampler implements AutoCloseable {
   }
 
   /**
-   * Hashes the same revision on all members. A member whose revision is an outlier does not choose
-   * it, because the others may differ only after that revision.
+   * Requests the hash of the same revision from all members. An outlier's revision is not used, because the data may differ only after that revision.
    */
   private void hash(ClusterWindow window, Map<String, MemberSource> sources) {
     Map<Long, Long> lowestByDifferences = new TreeMap<>();

@@ -10,18 +10,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How large a member's database was, kept longer than readings. It begins anew with each process,
- * as a restored database has another size. Any thread may use it.
+ * Keeps the history of a member's database size for longer than readings are kept. The history is reset when the member restarts, because a restored database has a different size. This class is thread-safe.
  */
 final class DatabaseSizes {
 
-  /** Least time between two sizes. So there are some 600 at most. */
+  /**
+   * The minimum time between two recorded sizes, which limits the history to about 600 entries.
+   */
   private static final long APART_NANOS = 1_900_000_000L;
 
   private final Deque<DatabaseSize> sizes = new ArrayDeque<>();
   private @Nullable MetricsReading before;
 
-  /** Takes the size in a reading, if there is one. */
+  /**
+   * Records the database size from a reading, if it contains one.
+   */
   synchronized void see(ReadResult<MetricsReading> outcome) {
     MetricsReading now = outcome.answer();
     DatabaseSize size = DatabaseSize.of(outcome);
@@ -40,12 +43,16 @@ final class DatabaseSizes {
     }
   }
 
-  /** Begins anew, as the time since the last reading is unknown. */
+  /**
+   * Clears the history, because the time since the last reading is unknown.
+   */
   synchronized void clear() {
     sizes.clear();
   }
 
-  /** Those of the present process, oldest first. */
+  /**
+   * Returns the sizes recorded since the member last started, oldest first.
+   */
   synchronized List<DatabaseSize> all() {
     return List.copyOf(sizes);
   }

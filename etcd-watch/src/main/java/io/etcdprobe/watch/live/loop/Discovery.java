@@ -21,23 +21,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds members to watch in addition to the given endpoints, from the cluster's member list, until
- * they leave or move to another address. Not thread-safe.
+ * Uses the cluster's member list to find members beyond the configured endpoints. A discovered endpoint is watched until its member leaves or moves to another address. This class is not thread-safe.
  */
 final class Discovery {
 
-  /** Time until an address is tried again that led to another member. */
+  /**
+   * The delay before retrying an address that led to the wrong member.
+   */
   private static final long MISLED_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final Set<URI> given;
 
-  /** Whether every given endpoint is encrypted, so that others must be too. */
+  /**
+   * Whether all configured endpoints use TLS, in which case discovered endpoints must use it too.
+   */
   private final boolean encrypted;
 
   private final Map<URI, Long> misled = new HashMap<>();
 
   /**
-   * @param given endpoints that are always watched
+   * Creates the discovery state for a cluster.
+   *
+   * @param given the configured endpoints, which are always watched
    */
   Discovery(Collection<URI> given) {
     this.given = Set.copyOf(given);
@@ -45,17 +50,17 @@ final class Discovery {
   }
 
   /**
-   * Endpoints to add and to remove.
+   * Lists the endpoints to start and stop watching.
    *
-   * @param join in the list's order
-   * @param leave never a given endpoint
+   * @param join the endpoints to add, in member list order
+   * @param leave the endpoints to remove, which never include a configured endpoint
    */
   record Changes(List<URI> join, List<URI> leave) {}
 
   /**
-   * Keeps an endpoint from being chosen for a member, because it leads to several.
+   * Temporarily excludes an endpoint from discovery, because it leads to several members.
    *
-   * @param now of the monotonic clock, nanoseconds
+   * @param now the monotonic time, in nanoseconds
    */
   void avoid(URI endpoint, long now) {
     misled.put(endpoint, now);
@@ -66,12 +71,12 @@ final class Discovery {
   }
 
   /**
-   * Compares the watched endpoints with the list.
+   * Compares the watched endpoints with the member list and returns the necessary changes.
    *
-   * @param listed the members, not empty
-   * @param watched the endpoints
-   * @param ids the member found at each endpoint, if any
-   * @param now of the monotonic clock, nanoseconds
+   * @param listed the member list, which must not be empty
+   * @param watched the watched endpoints
+   * @param ids the ID of the member at each endpoint, if known
+   * @param now the monotonic time, in nanoseconds
    */
   Changes changes(List<MemberInfo> listed, Set<URI> watched, Map<URI, String> ids, long now) {
     misled.values().removeIf(since -> now - since >= MISLED_NANOS);
@@ -95,7 +100,8 @@ final class Discovery {
         Optional<URI> endpoint =
             endpoints(member)
                 .filter(at -> !misled.containsKey(at) && !stay.contains(at))
-                // A URL that several members advertise may be a load balancer's.
+                // Prefer a unique URL, because one that several members advertise may belong to a
+                // load balancer.
                 .min(Comparator.comparing(at -> shared(at, listed)));
         endpoint.ifPresent(stay::add);
         endpoint.ifPresent(join::add);
@@ -105,12 +111,12 @@ final class Discovery {
   }
 
   /**
-   * The listed members that are not watched, with the reason.
+   * Returns the listed members that are not watched, each with the reason.
    *
-   * @param listed the members
-   * @param watched the endpoints
-   * @param ids the member found at each endpoint, if any
-   * @param follows whether members that are only listed are watched
+   * @param listed the member list
+   * @param watched the watched endpoints
+   * @param ids the ID of the member at each endpoint, if known
+   * @param follows whether discovery is enabled
    */
   List<UnwatchedMember> unwatched(
       List<MemberInfo> listed, Set<URI> watched, Map<URI, String> ids, boolean follows) {
@@ -175,8 +181,7 @@ final class Discovery {
   }
 
   /**
-   * Whether another member of the cluster was found at the endpoint. All may have the same URL,
-   * such as {@code http://localhost:2379}.
+   * Returns whether a different member of the cluster was found at the endpoint. This happens when all members advertise the same URL, such as {@code http://localhost:2379}.
    */
   private static boolean taken(
       URI endpoint, MemberInfo member, List<MemberInfo> listed, Map<URI, String> ids) {
@@ -185,7 +190,9 @@ final class Discovery {
         && listed.stream().anyMatch(other -> other.id().equals(found));
   }
 
-  /** Whether the endpoint is one of the member's client URLs. */
+  /**
+   * Returns whether the endpoint is one of the member's client URLs.
+   */
   static boolean serves(MemberInfo member, URI endpoint) {
     String plain = plain(endpoint.toString());
     return member.clientUrls().stream().anyMatch(url -> plain(url).equals(plain));
@@ -195,14 +202,15 @@ final class Discovery {
     return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
   }
 
-  /** The member's usable endpoints. */
+  /**
+   * Returns the member's usable client URLs.
+   */
   private Stream<URI> endpoints(MemberInfo member) {
     return member.clientUrls().stream().filter(url -> unusable(url) == null).map(URI::create);
   }
 
   /**
-   * Returns why a URL is not used; null if it is. The password must not be sent to an address from
-   * a manipulated list.
+   * Returns the reason why a URL cannot be used, or null if it can. Unencrypted URLs are rejected if the configured endpoints use TLS, so that a tampered member list cannot expose the password.
    */
   private @Nullable String unusable(String url) {
     String why = ClientUrl.unusable(url);

@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest results of one source, oldest first, up to a maximum number. Old results are dropped,
- * except the last ones. Any thread may use it.
+ * Keeps a limited number of the latest results from one source, oldest first. Results also expire by age, but a minimum number is always kept. This class is thread-safe.
  */
 final class History<T> {
 
@@ -21,22 +20,30 @@ final class History<T> {
 
   private @Nullable T lastAnswer;
 
-  /** When the request in progress was sent, monotonic; null if there is none. */
+  /**
+   * The monotonic time at which the pending request was sent, or null if there is none.
+   */
   private @Nullable Long sentNanos;
 
-  /** The last result of {@link #all}; null if an outcome came since. */
+  /**
+   * The cached result of {@link #all}, or null if the history has changed since.
+   */
   private @Nullable List<ReadResult<T>> copy;
 
   /**
-   * @param kept how many at most
-   * @param keptNanos age from which an outcome is dropped
+   * Creates an empty history.
+   *
+   * @param kept the maximum number of results
+   * @param keptNanos the age at which a result is dropped
    */
   History(int kept, long keptNanos) {
     this(kept, keptNanos, AT_LEAST);
   }
 
   /**
-   * @param atLeast how many stay, however old
+   * Creates an empty history with a custom minimum size.
+   *
+   * @param atLeast the number of results that are kept regardless of their age
    */
   History(int kept, long keptNanos, int atLeast) {
     this.atLeast = atLeast;
@@ -44,12 +51,16 @@ final class History<T> {
     this.keptNanos = keptNanos;
   }
 
-  /** Notes that a request was sent. It is in progress until its result is added. */
+  /**
+   * Records that a request was sent. The request is pending until its result is added.
+   */
   synchronized void sent(long nowNanos) {
     sentNanos = nowNanos;
   }
 
-  /** Returns for how long the request in progress has waited, in nanoseconds; 0 without one. */
+  /**
+   * Returns how long the pending request has been waiting in nanoseconds, or 0 if there is none.
+   */
   synchronized long waitingNanos(long nowNanos) {
     return sentNanos == null ? 0 : Math.max(0, nowNanos - sentNanos);
   }
@@ -68,13 +79,17 @@ final class History<T> {
     }
   }
 
-  /** Drops all outcomes, but still knows the {@link #last} answer. */
+  /**
+   * Drops all results. The {@link #last} successful response remains available.
+   */
   synchronized void clear() {
     copy = null;
     outcomes.clear();
   }
 
-  /** All outcomes. Returns the same list until another outcome comes. */
+  /**
+   * Returns all results, oldest first. The same list instance is returned until the history changes.
+   */
   synchronized List<ReadResult<T>> all() {
     List<ReadResult<T>> all = copy;
     if (all == null) {
@@ -84,14 +99,15 @@ final class History<T> {
     return all;
   }
 
-  /** The last answer, however old; null if there was never one. */
+  /**
+   * Returns the last successful response regardless of its age, or null if there has never been one.
+   */
   synchronized @Nullable T last() {
     return lastAnswer;
   }
 
   /**
-   * The shortest time that a kept answer took, nanoseconds; {@link Long#MAX_VALUE} if there is
-   * none.
+   * Returns the lowest latency among the successful results in nanoseconds, or {@link Long#MAX_VALUE} if there are none.
    */
   synchronized long quickest() {
     long quickest = Long.MAX_VALUE;
@@ -107,13 +123,17 @@ final class History<T> {
     return outcomes.peekLast();
   }
 
-  /** Whether the latest outcome is an answer. */
+  /**
+   * Returns whether the latest request succeeded.
+   */
   boolean answers() {
     ReadResult<T> latest = latest();
     return latest != null && latest.ok();
   }
 
-  /** Whether the latest outcome is a failure. */
+  /**
+   * Returns whether the latest request failed.
+   */
   boolean fails() {
     ReadResult<T> latest = latest();
     return latest != null && !latest.ok();

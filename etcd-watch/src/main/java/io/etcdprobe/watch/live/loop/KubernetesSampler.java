@@ -23,17 +23,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the keys of the Kubernetes API servers in the background, through one member, and finds the
- * members that share a node with them. Use it from one thread.
+ * Reads the keys of the Kubernetes API servers from one member in the background, and finds the members that share a node with an API server. This class is not thread-safe.
  */
 final class KubernetesSampler implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** An API server renews its key this often. */
+  /**
+   * The normal polling interval, which matches how often an API server renews its key.
+   */
   private static final long ROUTINE_NANOS = 10 * SECOND;
 
-  /** For a cluster without Kubernetes data, and while the keys may not be read. */
+  /**
+   * The polling interval if the cluster has no Kubernetes data or reading the keys is not permitted.
+   */
   private static final long RARE_NANOS = 60 * SECOND;
 
   private static final long LOOKUP_TIMEOUT_NANOS = 2 * SECOND;
@@ -45,7 +48,9 @@ final class KubernetesSampler implements AutoCloseable {
   private @Nullable Thread thread;
   private long startedAt;
 
-  /** The addresses of each host in the members' URLs. Only the running request uses it. */
+  /**
+   * The cached addresses of each host in the members' URLs. Only the running request uses this map.
+   */
   private final Map<String, Lookup> lookups = new HashMap<>();
 
   private record Lookup(long nanos, List<InetAddress> addresses) {}
@@ -56,10 +61,10 @@ final class KubernetesSampler implements AutoCloseable {
   }
 
   /**
-   * Starts a read if one is due, and returns the readings so far; null before the first result.
+   * Starts a read if one is due. Returns the readings so far, or null before the first result.
    *
-   * @param source the member to ask; null if none responds
-   * @param onDemand whether somebody asks whether a member may be stopped
+   * @param source the member to read from, or null if no member responds
+   * @param onDemand whether a can-stop check is in progress
    */
   @Nullable KubernetesReadings update(
       List<MemberInfo> listed, @Nullable MemberSource source, boolean onDemand) {
@@ -73,7 +78,7 @@ final class KubernetesSampler implements AutoCloseable {
                 try {
                   read(listed, source);
                 } catch (InterruptedException closed) {
-                  // The watch has ended.
+                  // The watch was closed.
                 } finally {
                   running = false;
                 }
@@ -110,7 +115,9 @@ final class KubernetesSampler implements AutoCloseable {
             before.served() || found.kubernetes(), result, null, nodes(addresses, listed));
   }
 
-  /** An address that several members have, such as a load balancer's, identifies no node. */
+  /**
+   * Maps each address to the ID of the member that has it. An address that several members share, such as a load balancer's, is omitted.
+   */
   private Map<String, String> nodes(Set<String> addresses, List<MemberInfo> listed)
       throws InterruptedException {
     Map<String, String> nodes = new HashMap<>();
@@ -136,13 +143,15 @@ final class KubernetesSampler implements AutoCloseable {
           return true;
         }
       } catch (IllegalArgumentException notAnAddress) {
-        // A Unix socket, or a key that no API server wrote.
+        // Skip Unix socket URLs, and keys that were not written by an API server.
       }
     }
     return false;
   }
 
-  /** Keeps the previous addresses if a name no longer resolves, as when its node is down. */
+  /**
+   * Resolves a host with caching. Keeps the previous addresses if the name no longer resolves, for example because its node is down.
+   */
   private List<InetAddress> resolve(ClientUrl url) throws InterruptedException {
     Lookup known = lookups.get(url.host());
     if (known != null && clock.nanoTime() - known.nanos() < RARE_NANOS) {

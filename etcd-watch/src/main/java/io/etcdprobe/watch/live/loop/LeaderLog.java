@@ -8,20 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes of the leader, identified by term and leader. So each counts once, however many members
- * report it and however often a member's own counter restarts. The first leader seen is no change.
- * A leader that is elected again in a new term is a change, as the leadership was lost in between.
+ * Records leader changes. A change is identified by its term and leader, so it counts once even if several members report it or a member's own counter resets. The first leader seen is not a change. A reelection in a new term is a change, because the leadership was lost in between.
  *
- * <p>Terms never fall, but a cluster that is restored from a snapshot counts them anew. A leader of
- * an old term without a quorum loses its followers within the election timeout. So if the highest
- * term was not reported for longer than that, and a member still has a leader in a lower term, the
- * cluster is a new one.
+ * <p>Terms never decrease, except when a cluster is restored from a snapshot. A leader of an old term that has no quorum loses its followers within the election timeout. So if no member has reported the highest term for longer than that, and a member has a leader in a lower term, the cluster is treated as restored.
  */
 final class LeaderLog {
 
   private static final int KEPT = 1000;
 
-  /** Longer than any election timeout. */
+  /**
+   * The time after which an unreported term is forgotten. It is longer than any election timeout.
+   */
   private static final long FORGOTTEN_NANOS = ElectionTiming.MAX_ELECTION.plusSeconds(10).toNanos();
 
   private LeaderMoves moves = new LeaderMoves(KEPT);
@@ -31,13 +28,15 @@ final class LeaderLog {
   private String leader = "";
   private long count;
 
-  /** Whether the leader has given up the leadership within its own term. */
+  /**
+   * Whether the leader has stepped down within its own term.
+   */
   private boolean steppedDown;
 
   /**
-   * Adds a member's report.
+   * Records a member's Raft state.
    *
-   * @return whether this is a change
+   * @return whether the state shows a new leader change
    */
   synchronized boolean see(RaftReading raft, long nanos) {
     String previous = leader;
@@ -55,7 +54,9 @@ final class LeaderLog {
     return changed;
   }
 
-  /** Adds a member's metrics, which show whether it was asked to move the leadership. */
+  /**
+   * Records a member's metrics, which show whether it handled a MoveLeader request.
+   */
   synchronized void see(ReadResult<MetricsReading> metrics) {
     moves.see(metrics);
   }
@@ -83,7 +84,9 @@ final class LeaderLog {
     return true;
   }
 
-  /** Discards everything, as some of it was of another cluster. */
+  /**
+   * Clears the log, because some of its entries came from another cluster.
+   */
   synchronized void beginAnew() {
     changes.clear();
     moves = new LeaderMoves(KEPT);
@@ -96,7 +99,9 @@ final class LeaderLog {
     return new ArrayList<>(changes);
   }
 
-  /** Returns the times of those {@link #changes} that were planned moves. */
+  /**
+   * Returns the times of the {@link #changes} that were planned leadership transfers.
+   */
   synchronized List<Long> moves() {
     return moves.times();
   }
@@ -109,12 +114,16 @@ final class LeaderLog {
     return count;
   }
 
-  /** The term of the last reported leader; 0 if there was none. */
+  /**
+   * Returns the term of the last reported leader, or 0 if there has been none.
+   */
   synchronized long term() {
     return Math.max(0, term);
   }
 
-  /** The identifier of the last reported leader; empty if there was none. */
+  /**
+   * Returns the ID of the last reported leader, or an empty string if there has been none.
+   */
   synchronized String leader() {
     return leader;
   }

@@ -11,33 +11,33 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the leader changes that were planned moves. Not thread-safe.
+ * Identifies the leader changes that were planned moves (leadership transfers). This class is not thread-safe.
  *
- * <p>A change is a move only if the previous leader shows both of these:
+ * <p>A change is a move only if the previous leader meets both conditions:
  *
  * <ul>
- *   <li>It voted for its successor in the very next term, and was not seen to step down before. A
- *       leader ignores every vote request but that of a transfer (raft.go, Step, campaignTransfer).
- *       The vote alone is not enough, because a leader that lost its quorum or restarted votes too.
- *   <li>It completed a MoveLeader request at that time. The request alone is not enough, because it
- *       also succeeds if it names the current leader, or if its target wins an ordinary election
- *       while the leader's disk hangs (server.go, MoveLeader).
+ * <li>It voted for its successor in the very next term, and was not seen to step down before. A leader ignores all vote requests except those of a transfer (raft.go, Step, campaignTransfer). The vote alone is not enough, because a leader that lost its quorum or restarted also votes.
+ * <li>It completed a MoveLeader request at that time. The request alone is not enough, because it also succeeds if it names the current leader, or if its target wins an ordinary election while the leader's disk hangs (server.go, MoveLeader).
  * </ul>
  *
- * <p>A leader that shuts down also transfers its leadership, but then shows neither.
+ * <p>A leader that shuts down also transfers its leadership, but neither condition can be observed then.
  */
 final class LeaderMoves {
 
   /** A leader change from one term to the next. */
   private record Change(String from, String to, long term, long nanos) {}
 
-  /** The MoveLeader requests that a process had completed, and when the metrics were requested. */
+  /**
+   * Holds the number of MoveLeader requests that an etcd process had completed, and the time at which its metrics were requested.
+   */
   private record Counter(double processStart, double requests, long nanos) {}
 
   /** A MoveLeader request that was completed between two monotonic times. */
   private record Request(String member, long fromNanos, long toNanos) {
 
-    /** The change is noticed by polling, so its time is inexact. */
+    /**
+     * Returns whether this request could have caused the change. Allows some tolerance, because changes are detected by polling.
+     */
     boolean matches(Change change) {
       return member.equals(change.from)
           && fromNanos - change.nanos <= Lookback.POLL_NANOS
@@ -54,19 +54,25 @@ final class LeaderMoves {
   private final List<Long> times = new ArrayList<>();
   private long count;
 
-  /** Keeps at most so many changes, requests and moves. */
+  /**
+   * Creates a tracker that keeps at most {@code kept} changes, requests and moves.
+   */
   LeaderMoves(int kept) {
     this.kept = kept;
   }
 
-  /** Adds a change of the leader that took exactly one term, unless the leader had stepped down. */
+  /**
+   * Records a possible move. Call this for a leader change that took exactly one term, if the old leader had not stepped down.
+   */
   void consider(String from, String to, long term, long nanos) {
     if (!from.equals(to)) {
       add(awaitingVote, new Change(from, to, term, nanos));
     }
   }
 
-  /** Adds a member's Raft state. */
+  /**
+   * Checks a member's Raft state for the previous leader's vote for its successor.
+   */
   void see(RaftReading raft) {
     for (Change change : List.copyOf(awaitingVote)) {
       if (change.from.equals(raft.memberId()) && raft.term() >= change.term) {
@@ -79,7 +85,9 @@ final class LeaderMoves {
     }
   }
 
-  /** Adds a member's metrics. */
+  /**
+   * Checks a member's metrics for newly completed MoveLeader requests.
+   */
   void see(ReadResult<MetricsReading> result) {
     MetricsReading page = result.answer();
     if (page == null) {
@@ -99,7 +107,9 @@ final class LeaderMoves {
     }
   }
 
-  /** Pairs changes with requests. Each request accounts for one change at most. */
+  /**
+   * Pairs leader changes with MoveLeader requests. Each request accounts for at most one change.
+   */
   private void match() {
     for (Change change : List.copyOf(awaitingRequest)) {
       Request request =
@@ -120,12 +130,16 @@ final class LeaderMoves {
     list.add(element);
   }
 
-  /** Returns the times of the latest moves, as given to {@link #consider}. */
+  /**
+   * Returns the times of the latest moves, as passed to {@link #consider}.
+   */
   List<Long> times() {
     return List.copyOf(times);
   }
 
-  /** Returns the number of all moves. */
+  /**
+   * Returns the total number of moves.
+   */
   long count() {
     return count;
   }

@@ -21,8 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link Protector} on a live watch. It reads the hold, sends the MoveLeader requests and
- * saves the state, all in the background. Use it from the thread that judges.
+ * Runs a {@link Protector} on a live watch. It reads the hold key, sends MoveLeader requests and saves the state, all in the background. Call it only from the evaluation thread.
  */
 final class LeaderProtection implements AutoCloseable {
 
@@ -36,7 +35,9 @@ final class LeaderProtection implements AutoCloseable {
   private final Consumer<String> notices;
   private final BackgroundRequest<Optional<StopHold>> hold;
 
-  /** The limits use the wall clock at the start plus the elapsed time, so no jump ends them. */
+  /**
+   * The wall clock time at startup. The limits use this plus the elapsed time, so that a clock jump cannot end them early.
+   */
   private final Instant startedAt;
 
   private final long startNanos;
@@ -64,14 +65,15 @@ final class LeaderProtection implements AutoCloseable {
   }
 
   /**
-   * Decides after an evaluation, and returns the state for its report.
+   * Decides whether to move the leader after an evaluation, and returns the protection state for the report.
    *
-   * @param cluster the cluster's ID; empty if it is unknown
+   * @param cluster the cluster ID, or an empty string if it is unknown
    */
   Protection update(Evaluation evaluation, String cluster) {
     long nowNanos = evaluation.facts().window().nowNanos();
     Instant now = startedAt.plusNanos(nowNanos - startNanos);
-    // Some releases tell only root the cluster's ID. Protection must still say what it cannot do.
+    // Some etcd releases show the cluster ID only to root. Protection must still report why it
+    // cannot act.
     boolean refused =
         evaluation.facts().window().members().stream()
             .anyMatch(member -> Lookback.refuses(member.status(), nowNanos));
@@ -101,7 +103,9 @@ final class LeaderProtection implements AutoCloseable {
     return current.report();
   }
 
-  /** Returns null until the cluster is known and its saved state has been read. */
+  /**
+   * Returns the protector for the cluster, or null until the cluster is known and its saved state has been read.
+   */
   private @Nullable Protector protector(String cluster, Instant now) {
     if (!cluster.isEmpty() && !cluster.equals(clusterId)) {
       close();

@@ -14,12 +14,16 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the machine of the local member, and the member's connections to its peers. */
+/**
+ * Samples the local member's machine and the member's connections to its peers.
+ */
 final class LocalSampler {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** Readings kept: the five minutes that rules need. */
+  /**
+   * The number of readings kept, which covers the five minutes that the rules need.
+   */
   private static final int KEPT = 320;
 
   private final SleepClock clock;
@@ -30,8 +34,10 @@ final class LocalSampler {
   private final PeerSampler peers;
 
   /**
-   * @param machine null if the machine is not read
-   * @param connections null if the connections are not read
+   * Creates a sampler without starting it.
+   *
+   * @param machine the source of machine readings, or null to skip them
+   * @param connections the source of TCP connection readings, or null to skip them
    */
   LocalSampler(
       SleepClock clock,
@@ -45,8 +51,7 @@ final class LocalSampler {
   }
 
   /**
-   * Starts reading, once a second. Connections are read half as often while nothing is unusual, as
-   * the kernel has to search for them.
+   * Starts sampling once per second. While nothing is unusual, connections are sampled half as often, because the kernel has to search for them.
    */
   void start(PollingThreads threads, WatchedMember member) {
     if (machine != null) {
@@ -72,7 +77,9 @@ final class LocalSampler {
     }
   }
 
-  /** The latest readings of the machine, oldest first. */
+  /**
+   * Returns the latest readings of the machine, oldest first.
+   */
   List<ReadResult<HostReading>> host() {
     return host.all();
   }
@@ -82,22 +89,30 @@ final class LocalSampler {
     return peers.all();
   }
 
-  /** The report of the disk probe; null without one. */
+  /**
+   * Returns the report of the disk probe, or null if there is no probe.
+   */
   @Nullable DiskProbeReport probe() {
     return machine == null ? null : machine.probe();
   }
 
-  /** Returns the recent delays of this process; empty if the machine is not read. */
+  /**
+   * Returns the recent scheduling delays of this process, or an empty list if the machine is not sampled.
+   */
   List<ProbeDelay> probeDelays() {
     return machine == null ? List.of() : machine.probeDelays();
   }
 
-  /** Whether there are enough readings of the connections to see a path that is cut. */
+  /**
+   * Returns whether there are enough connection readings to detect a broken network link.
+   */
   boolean settled() {
     return connections == null || peers.settled();
   }
 
-  /** Adds the present connections to a report, if they are read. */
+  /**
+   * Returns the report with the current peer connections added, if they are sampled.
+   */
   WatchReport completed(WatchReport report) {
     return connections == null ? report : report.with(peers.report());
   }

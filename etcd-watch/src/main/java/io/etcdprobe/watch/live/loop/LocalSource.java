@@ -9,31 +9,43 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** Readings of the local member's machine. The local member is that of the first endpoint. */
+/**
+ * Provides readings of the local member's machine. The local member is the one at the first endpoint.
+ */
 public interface LocalSource {
 
-  /** The kernel's figures of the TCP connections in this network namespace. */
+  /**
+   * Provides the kernel's statistics for the TCP connections in this network namespace.
+   */
   @FunctionalInterface
   interface Connections {
 
     /**
-     * The sockets that have one of the ports at either end. Never blocks.
+     * Returns the sockets that use one of the given ports at either end. Never blocks.
      *
-     * @param ports at most 64
-     * @throws IOException if they are unavailable, with the reason
+     * @param ports the ports, at most 64
+     * @throws IOException if the statistics are unavailable. The message gives the reason.
      */
     List<TcpConnection> read(Set<Integer> ports) throws IOException;
   }
 
-  /** The connections on this machine. */
+  /**
+   * Returns the source of this machine's TCP connection statistics.
+   */
   Connections connections();
 
-  /** Reads the machine now. Fast, but may block on a hanging file system. */
+  /**
+   * Takes a reading of the machine. This is usually fast, but may block if a file system hangs.
+   */
   ReadResult<HostReading> host();
 
-  /** The low-rate probe's report. Never blocks. */
+  /**
+   * Returns the report of the low-rate disk probe. Never blocks.
+   */
   DiskProbeReport probe();
 
-  /** Returns the recent delays of this process, oldest first. Never blocks. */
+  /**
+   * Returns the recent scheduling delays of this process, oldest first. Never blocks.
+   */
   List<ProbeDelay> probeDelays();
 }

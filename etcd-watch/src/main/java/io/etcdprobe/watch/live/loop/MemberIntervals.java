@@ -4,15 +4,15 @@ import io.etcdprobe.watch.live.polling.SourceInterval;
 import java.time.Duration;
 
 /**
- * How often the sources of one member are polled.
+ * Holds the polling intervals for the sources of one member.
  *
- * @param usual the interval of the status and of serializable reads, twice that of the Raft state
- * @param read of linearizable reads
- * @param write of test writes
- * @param metrics of {@code /metrics}
- * @param health of {@code /health}
- * @param alarms of the list of alarms
- * @param members of the member list
+ * @param usual the interval for the status and for serializable reads. The Raft state is polled twice as often.
+ * @param read the interval for linearizable reads
+ * @param write the interval for test writes
+ * @param metrics the interval for {@code /metrics}
+ * @param health the interval for {@code /health}
+ * @param alarms the interval for the alarm list
+ * @param members the interval for the member list
  * @param supervised whether a hanging test write makes the watch poll all members every second
  */
 record MemberIntervals(
@@ -25,25 +25,28 @@ record MemberIntervals(
     SourceInterval members,
     boolean supervised) {
 
-  /** A read proves that a member serves, for the metric of can-stop. */
+  /**
+   * The idle interval for reads from other members. The can-stop metric needs these reads as proof that a member serves requests.
+   */
   private static final Duration IDLE_PEER_READ = Duration.ofSeconds(48);
 
   private static final Duration IDLE_LOCAL_READ = Duration.ofSeconds(24);
 
-  /** For requests whose result other requests, or another sidecar, show sooner. */
+  /**
+   * The idle interval for requests whose result is shown sooner by other requests or by another sidecar.
+   */
   private static final Duration IDLE_REDUNDANT = Duration.ofSeconds(96);
 
-  /** Returns the intervals of a member that is polled alike whether or not there are findings. */
+  /**
+   * Returns the intervals for a member that is polled at the same rate with or without findings.
+   */
   static MemberIntervals of(SourceInterval usual, SourceInterval metrics) {
     SourceInterval rare = usual.times(WatchOptions.RARELY);
     return new MemberIntervals(usual, usual, usual, metrics, rare, rare, rare, false);
   }
 
   /**
-   * Returns the intervals of a sidecar's own member. While there is no finding, a test write shows
-   * whatever reads, the status, the health check and the list of alarms would. It is sent as often
-   * as the Raft state is read, so that a cluster that stops committing is reported well before
-   * Kubernetes controllers lose their leases.
+   * Returns the intervals for a sidecar's own member. While there is no finding, a test write reveals everything that reads, the status, the health check and the alarm list would. Test writes are sent as often as the Raft state is read, so that a cluster that stops committing is reported well before Kubernetes controllers lose their leases.
    *
    * @param written whether test writes are sent
    */
@@ -62,15 +65,15 @@ record MemberIntervals(
         : new MemberIntervals(usual, read, write, metrics, rareHealth, alarms, members, false);
   }
 
-  /** Only every fourth of these requests is sent while the other sources respond. */
+  /**
+   * Returns the interval for the status and serializable reads. Only every fourth of these requests is sent while the other sources respond.
+   */
   private SourceInterval rareStatus() {
     return usual.idling(IDLE_REDUNDANT.dividedBy(WatchOptions.RARELY));
   }
 
   /**
-   * Returns the intervals of another member, which has its own sidecar. While there is no finding,
-   * only its Raft state is polled often. That costs etcd a quarter of a test request and a twelfth
-   * of a metrics page, and shows a member that is down, paused, cut off or slow to write.
+   * Returns the intervals for another member, which has its own sidecar. While there is no finding, only its Raft state is polled often. That is enough to detect a member that is down, paused, partitioned or slow to write. For etcd, it costs a quarter as much as a test request and a twelfth as much as a metrics page.
    */
   MemberIntervals peer() {
     return new MemberIntervals(

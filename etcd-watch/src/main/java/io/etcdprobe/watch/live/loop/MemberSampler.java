@@ -17,19 +17,25 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls one member: which source is asked when, where the result goes, and whether it is unusual.
+ * Polls one member. It schedules the requests, stores their results and detects unusual results.
  */
 final class MemberSampler implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** A test request that takes this much longer than the fastest one is unusual. */
+  /**
+   * A test request is considered to hang if it takes this much longer than the fastest one.
+   */
   private static final long PULSE_HANGS_NANOS = SECOND / 4;
 
-  /** The window of the network rules. */
+  /**
+   * The time for which a slow quorum is remembered, which equals the window of the network rules.
+   */
   private static final long SLOW_REMEMBERED_NANOS = 30 * SECOND;
 
-  /** Time until a member without a leader is polled again. */
+  /**
+   * The delay before a member without a leader is polled again.
+   */
   private static final long LEADERLESS_NANOS = 750_000_000;
 
   final WatchedMember member;
@@ -45,19 +51,24 @@ final class MemberSampler implements AutoCloseable {
   private final RareRequest rareStatus = new RareRequest();
   private final RareRequest rareSerializable = new RareRequest();
 
-  /** Used by the pulse's thread only. */
+  /**
+   * Whether the previous linearizable read was slow. Only the thread that sends these reads uses it.
+   */
   private boolean pulseWasLate;
 
-  /** When the quorum was last slow or silent; initially long ago. */
+  /**
+   * The last time that a request needing the quorum was slow or failed. The initial value is in the past.
+   */
   private volatile long quorumSlowAt;
 
   /**
-   * @param clock for everything here, including the source
+   * Creates a sampler without starting it.
+   *
+   * @param clock the clock for this sampler and its source
    * @param sharedLimits collects scheduling delays and limits concurrent requests
-   * @param quiet is ended by unusual results, and reduces polling while it lasts
-   * @param heatmap counts its fdatasyncs
-   * @param heartbeatNanos the heartbeat interval of a member that does not show its own. A stall of
-   *     this length is kept, and a quorum that takes a quarter of it is polled more often
+   * @param quiet the quiet period, which reduces polling until an unusual result ends it
+   * @param heatmap counts the member's fdatasyncs
+   * @param heartbeatNanos the heartbeat interval to assume if the member does not report its own. Stalls of at least this length are kept, and polling increases if the quorum takes a quarter of it.
    */
   MemberSampler(
       SleepClock clock,
@@ -87,7 +98,9 @@ final class MemberSampler implements AutoCloseable {
     this.quorumSlowAt = clock.nanoTime() - SLOW_REMEMBERED_NANOS;
   }
 
-  /** Starts polling. */
+  /**
+   * Starts the polling threads for all sources of the member.
+   */
   void start(MemberIntervals intervals, Canary canary) {
     SourceInterval usual = intervals.usual();
     String key = canary.key();
@@ -96,7 +109,7 @@ final class MemberSampler implements AutoCloseable {
         "raft",
         SourceInterval.always(nanos / 2),
         () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS), intervals.read().idles()));
-    // By this small request most faults show first.
+    // Most faults show up first in this small request.
     threads.start(
         "linearizable",
         intervals.read(),
@@ -109,7 +122,7 @@ final class MemberSampler implements AutoCloseable {
       start("put", intervals.write(), () -> pollWrite(key, intervals.supervised()));
     }
     start("health", intervals.health(), this::pollHealth);
-    // These two have the same answer on every member.
+    // The alarms and the member list are the same on every member.
     start("alarms", intervals.alarms(), () -> poll(member.alarms, source::alarms));
     start("members", intervals.members(), () -> pollMembers(nanos));
   }
@@ -118,7 +131,9 @@ final class MemberSampler implements AutoCloseable {
     threads.start(what, interval, unlessSilent(request));
   }
 
-  /** A request that is left out if the policy has none for a member that answers nothing. */
+  /**
+   * Wraps a request so that it is skipped for a completely unresponsive member, unless the policy says to poll such members.
+   */
   private PollingThreads.Request unlessSilent(PollingThreads.Request request) {
     return () -> {
       if (policy.pollsSilentMember(quiet.at(clock.nanoTime())) || !member.silent()) {
@@ -128,10 +143,9 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Polls the live raft state. If the member does not serve it, the status is used instead, and the
-   * live state is rarely polled.
+   * Polls the live Raft state. If the member does not serve it, the status is used instead and the Raft state is retried only occasionally.
    *
-   * @param rarelyTested whether linearizable reads of this member are rare while all is quiet
+   * @param rarelyTested whether linearizable reads to this member are infrequent during the quiet period
    */
   private void pollRaft(long leaderlessNanos, boolean rarelyTested) throws InterruptedException {
     RaftReading answer = pollRaftOnce();
@@ -175,16 +189,15 @@ final class MemberSampler implements AutoCloseable {
       quiet.alarm();
     }
     if (changed && policy.rounds() == null) {
-      // The previous leader's vote proves a planned move, and it is gone after the next change.
+      // Poll all members now, because the previous leader's vote proves a planned move and the next
+      // change overwrites it.
       quiet.hurry();
     }
     return answer;
   }
 
   /**
-   * Polls the status. It repeats most of the raft state and the metrics, so it is rarely polled if
-   * these are available, or if {@link #pollRaft} polls it anyway. Behind a load balancer it comes
-   * from another member, and {@link ProxyDetector} needs several answers to see that.
+   * Polls the status. It mostly duplicates the Raft state and the metrics, so it is polled rarely if those are available or if {@link #pollRaft} already polls it. Behind a load balancer, the status can come from another member, and {@link ProxyDetector} needs several responses to detect that.
    */
   private void pollStatus() throws InterruptedException {
     boolean repeated = (member.raft.answers() || !member.servesRaft()) && member.status.answers();
@@ -195,8 +208,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Polls the member list. Without it a member has no name, so a failed first request is repeated
-   * soon if the member answers others.
+   * Polls the member list. A member has no name without the list, so a failed first request is retried soon if the member responds to Raft state requests.
    */
   private void pollMembers(long againNanos) throws InterruptedException {
     poll(member.members, source::members);
@@ -207,7 +219,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Polls the health and reads the start options. Both may take long, and nothing waits for them.
+   * Polls the health endpoint and reads the member's startup flags. Both may be slow, and nothing waits for them.
    */
   private void pollHealth() throws InterruptedException {
     if (policy.readsStartOptions()) {
@@ -246,8 +258,7 @@ final class MemberSampler implements AutoCloseable {
   /**
    * Sends a test write.
    *
-   * @param supervised whether all members are polled at once if this write hangs. Otherwise that is
-   *     noticed only when it times out
+   * @param supervised whether all members are polled immediately if this write hangs. Otherwise, a hang is noticed only when the write times out.
    */
   private void pollWrite(String key, boolean supervised) throws InterruptedException {
     if (supervised) {
@@ -263,13 +274,16 @@ final class MemberSampler implements AutoCloseable {
     } catch (InterruptedException closing) {
       return;
     }
-    // A write that has waited for less time is the next one.
+    // If the pending write has waited for less time, it is a later write and the original one has
+    // finished.
     if (member.puts.waitingNanos(clock.nanoTime()) >= limitNanos / 2) {
       quiet.hurry();
     }
   }
 
-  /** Makes a request that needs the quorum. */
+  /**
+   * Sends a request that needs the quorum, and records if it was slow or failed.
+   */
   private ReadResult<Long> pollQuorum(History<Long> history, Callable<ReadResult<Long>> request)
       throws InterruptedException {
     ReadResult<Long> outcome = poll(history, request);
@@ -280,8 +294,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Makes a serializable read, for comparison if the quorum is or was slow; else rarely. Rules call
-   * a quorum slow that takes half a heartbeat interval longer than the member alone.
+   * Sends a serializable read as a baseline if the quorum was recently slow, and only occasionally otherwise. The rules consider the quorum slow if it adds half a heartbeat interval to the member's own latency.
    */
   private void pollSerializable(String key) throws InterruptedException {
     boolean slow = clock.nanoTime() - quorumSlowAt <= SLOW_REMEMBERED_NANOS;
@@ -302,20 +315,18 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Makes a request, and ends the quiet period if the result is unusual: a failure after an answer,
-   * or an answer slower than recent ones. Requests that have always failed (writes to a learner,
-   * missing permissions) are not unusual, nor is a slow page of metrics: large ones vary.
+   * Sends a request and ends the quiet period if the result is unusual, which means a failure after a success or a response slower than recent ones. Requests that have always failed, such as writes to a learner or requests without permission, are not unusual. Neither is a slow metrics response, because the latency of large pages varies.
    */
   private <T> ReadResult<T> poll(History<T> history, Callable<ReadResult<T>> request)
       throws InterruptedException {
     ReadResult<T> outcome =
         history == member.linearizable
-            ? send(history, request) // a pulse never waits for others, or it would seem to hang
+            ? send(history, request) // Bypass the limiter, because queuing would look like a hang.
             : sharedLimits
                 .requestLimiter()
                 .send(!history.fails() && !quorumSilent(), () -> send(history, request));
     long quickest = history.quickest();
-    history.add(outcome); // first, so that a woken thread sees it
+    history.add(outcome); // Add first, so that a woken thread sees the result.
     if (quickest == Long.MAX_VALUE) {
       return outcome;
     }
@@ -334,7 +345,9 @@ final class MemberSampler implements AutoCloseable {
     return guarded(clock, request);
   }
 
-  /** Whether the linearizable read hangs, or the last one did. */
+  /**
+   * Returns whether the pending linearizable read hangs, or the last one failed because of the member.
+   */
   private boolean quorumSilent() {
     ReadResult<Long> latest = member.linearizable.latest();
     ReadError error = latest == null ? null : latest.error();
@@ -342,8 +355,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Turns a defect in a source into a failed result, so that its sampling continues. The same holds
-   * for a machine that refuses another thread.
+   * Runs a request and converts an unexpected exception into a failed result, so that sampling continues. This also covers a machine that cannot start another thread.
    */
   static <T> ReadResult<T> guarded(NanoClock clock, Callable<ReadResult<T>> request)
       throws InterruptedException {

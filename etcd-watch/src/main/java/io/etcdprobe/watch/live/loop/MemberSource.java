@@ -19,30 +19,43 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All requests to one member. Each call blocks until it has a result or times out. Calls of
- * different threads do not wait for each other.
+ * Sends all kinds of requests to one member. Each call blocks until it has a result or times out. Calls from different threads do not wait for each other.
  */
 public interface MemberSource extends AutoCloseable {
 
-  /** Maintenance.Status. */
+  /**
+   * Requests the member's status (Maintenance.Status).
+   */
   ReadResult<StatusReading> status();
 
-  /** {@code /metrics}. */
+  /**
+   * Reads the member's metrics from {@code /metrics}.
+   */
   ReadResult<MetricsReading> metrics() throws InterruptedException;
 
-  /** {@code /debug/vars}. */
+  /**
+   * Reads the member's Raft state from {@code /debug/vars}.
+   */
   ReadResult<RaftReading> raft() throws InterruptedException;
 
-  /** {@code /health}. */
+  /**
+   * Reads the member's health from {@code /health}.
+   */
   ReadResult<HealthReading> health() throws InterruptedException;
 
-  /** The alarms that are raised. */
+  /**
+   * Requests the active alarms.
+   */
   ReadResult<List<Alarm>> alarms();
 
-  /** The members of its cluster. */
+  /**
+   * Requests the cluster's member list.
+   */
   ReadResult<List<MemberInfo>> members();
 
-  /** Commits a write to a key that changes nothing, and returns the store's revision. */
+  /**
+   * Commits a no-op write to a key and returns the store's revision.
+   */
   ReadResult<Long> emptyWrite(String key);
 
   /** Grants and revokes the shortest possible lease, and returns its length in seconds. */
@@ -54,34 +67,47 @@ public interface MemberSource extends AutoCloseable {
   /** Makes a serializable read and returns the store's revision. */
   ReadResult<Long> serializableRead(String key);
 
-  /** Returns the hash of its data up to a revision. It reads its whole database for that. */
+  /**
+   * Returns the hash of the member's data up to a revision. This makes the member read its whole database.
+   */
   ReadResult<DataHash> hash(long revision);
 
-  /** {@code /v2/keys}. */
+  /**
+   * Reads the state of the v2 store from {@code /v2/keys}.
+   */
   ReadResult<V2Store> v2Store() throws InterruptedException;
 
-  /** Reads the key behind {@code can-stop --hold}. */
+  /**
+   * Reads the key that implements {@code can-stop --hold}.
+   */
   ReadResult<Optional<StopHold>> hold();
 
   /**
-   * Asks this member to hand the leadership to another, and waits up to ten seconds until that one
-   * leads. Fails if this member does not lead. Needs root if authentication is on.
+   * Transfers the leadership from this member to another, and waits up to 10s for the transfer. Fails if this member is not the leader. Requires the root role if authentication is enabled.
    *
-   * @param targetId lower-case hexadecimal
+   * @param targetId the ID of the new leader, in lowercase hexadecimal
    * @return the target's ID
    */
   ReadResult<String> moveLeader(String targetId);
 
-  /** Reads the keys of the Kubernetes API servers. The member responds without its peers. */
+  /**
+   * Reads the keys of the Kubernetes API servers. The member responds without contacting its peers.
+   */
   ReadResult<ApiServerKeys> apiServers();
 
-  /** Reads the certificate at an https URL of any member, followed by its CAs. */
+  /**
+   * Reads the certificate and its CAs from an https URL, which may belong to any member.
+   */
   ReadResult<List<Certificate>> certificates(String url) throws InterruptedException;
 
-  /** Returns the client certificate that is in use, without a request; null if there is none. */
+  /**
+   * Returns the client certificate in use, or null if there is none. This sends no request.
+   */
   @Nullable CertificateChain clientCertificate();
 
-  /** Its start options, if it runs on this machine and they are readable; else null. */
+  /**
+   * Returns the member's startup flags, or null if it does not run on this machine or they are not readable.
+   */
   @Nullable FlagsReading start();
 
   @Override

@@ -26,9 +26,9 @@ public final class MemberSources implements AutoCloseable {
   private final boolean alone;
 
   /**
-   * For members that serve HTTP at their client URLs.
+   * Creates sources for members that serve HTTP at their client URLs.
    *
-   * @param timeout of each request
+   * @param timeout the timeout of each request
    * @throws AccessException if the certificates or keys cannot be used
    */
   public MemberSources(Access access, Duration timeout) throws AccessException {
@@ -36,11 +36,11 @@ public final class MemberSources implements AutoCloseable {
   }
 
   /**
-   * For the only cluster of a process.
+   * Creates sources for a process that monitors only one cluster.
    *
-   * @param credentials reloaded when their files change
-   * @param timeout of each request
-   * @param metricsEndpoints where members serve HTTP if they do not serve it together with gRPC
+   * @param credentials the credentials, which are reloaded when their files change
+   * @param timeout the timeout of each request
+   * @param metricsEndpoints the members' HTTP addresses, if they differ from the gRPC addresses
    */
   public MemberSources(
       Credentials credentials, Duration timeout, MetricsEndpoints metricsEndpoints) {
@@ -48,9 +48,9 @@ public final class MemberSources implements AutoCloseable {
   }
 
   /**
-   * For one of several clusters.
+   * Creates sources for one of several clusters.
    *
-   * @param shared by all of them; the caller closes it. Null for the only cluster
+   * @param shared the transport that all clusters share, which the caller must close, or null if there is only one cluster
    */
   public MemberSources(
       Credentials credentials,
@@ -65,23 +65,23 @@ public final class MemberSources implements AutoCloseable {
   }
 
   /**
-   * Problems with the credential files, a line each. Until they are solved, the old content is
-   * used.
+   * Returns the problems with the credential files, one line each. The previous content stays in use until they are fixed.
    */
   public List<String> notices() {
     return credentials.notices();
   }
 
-  /** Whether no request is possible yet, as the credential files were never valid. */
+  /**
+   * Returns whether requests are still impossible because the credential files have never been valid.
+   */
   public boolean lacking() {
     return credentials.lacking() != null;
   }
 
   /**
-   * Creates the source of one member.
+   * Creates the source for one member.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL; the message is for the
-   *     user
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public MemberSource source(URI endpoint) {
     URI apart = metricsEndpoints.of(endpoint);
@@ -98,26 +98,26 @@ public final class MemberSources implements AutoCloseable {
   }
 
   /**
-   * Reaches the permission to stop a member through the member at an endpoint.
+   * Creates a client for the can-stop hold key that connects to the given endpoint.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL; the message is for the
-   *     user
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public HoldKey hold(URI endpoint) {
     return new HoldKey(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
   }
 
   /**
-   * Creates a watch of one member's keys.
+   * Creates a watch on one member's keys.
    *
-   * @throws IllegalArgumentException if the endpoint is not a client URL; the message is for the
-   *     user
+   * @throws IllegalArgumentException if the endpoint is not a client URL. The message is meant for the user.
    */
   public KeyWatch keyWatch(URI endpoint) {
     return new KeyWatch(endpoint, credentials, timeout, transport.threads());
   }
 
-  /** Watches all keys of one member, for findings that they may explain. */
+  /**
+   * Watches all keys of one member, to find writes that may explain a finding.
+   */
   public ReadResult<KeyActivity> watchKeys(URI endpoint, long nanos) throws InterruptedException {
     return keyWatch(endpoint).run(KeyWatch.Request.forFindings(), nanos);
   }

@@ -12,22 +12,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks the cluster's members, by its own list, else by the leader's followers, else by the
- * members found. It also tracks since when never started members have been listed. Not thread-safe.
+ * Determines the cluster's membership. It uses the member list if available, otherwise the leader's followers, and otherwise the watched members. It also tracks how long members that never started have been listed. This class is not thread-safe.
  */
 final class MembershipTracker {
 
   /**
-   * By identifier: when a member was listed as never started for the first time, and for the last.
+   * The first and last time that each member was listed as never started, by member ID.
    */
   private final Map<String, Span> neverStarted = new HashMap<>();
 
   private record Span(long firstNanos, long lastNanos) {}
 
   /**
-   * Adds the cluster's list.
+   * Records a member list.
    *
-   * @param nanos when the answer came, monotonic
+   * @param nanos the monotonic time at which the list was received
    */
   void see(List<MemberInfo> listed, long nanos) {
     Map<String, Span> now = new HashMap<>();
@@ -42,11 +41,11 @@ final class MembershipTracker {
   }
 
   /**
-   * Returns the cluster's members.
+   * Returns the cluster's membership.
    *
-   * @param listed the cluster's list, empty if unknown
-   * @param members the members found
-   * @param now of the monotonic clock, nanoseconds
+   * @param listed the member list, or an empty list if it is unknown
+   * @param members the watched members
+   * @param now the monotonic time, in nanoseconds
    */
   Membership membership(List<MemberInfo> listed, List<MemberWindow> members, long now) {
     if (!listed.isEmpty()) {
@@ -79,7 +78,9 @@ final class MembershipTracker {
     return members;
   }
 
-  /** The number of members to which the leader sends entries, itself included; 0 if unknown. */
+  /**
+   * Returns the number of members that the leader replicates to, including itself, or 0 if it is unknown.
+   */
   private static int sentTo(List<MemberWindow> members, long now) {
     for (MemberWindow member : members) {
       RaftReading raft = Lookback.fresh(member.raft(), now);

@@ -5,7 +5,9 @@ import io.etcdprobe.core.watch.member.ReadError;
 import io.etcdprobe.core.watch.member.ReadResult;
 import io.etcdprobe.watch.live.timer.SleepClock;
 
-/** Requests one member's metrics, for comparison with its earlier ones. Use from one thread. */
+/**
+ * Requests one member's metrics and makes sure that they are comparable to the earlier readings. This class is not thread-safe.
+ */
 final class MetricsRequest {
 
   private final SleepClock clock;
@@ -23,10 +25,7 @@ final class MetricsRequest {
   }
 
   /**
-   * Makes the request. If this machine was suspended since the last one, the earlier readings are
-   * forgotten: its monotonic clock stood still, so all that the member counted meanwhile would look
-   * like the work of a second. An answer that was under way may be from before or after that, so it
-   * is forgotten with the next request.
+   * Requests the metrics, and discards the earlier readings if this machine was suspended since the last request. A suspend stops the monotonic clock, so everything that the member counted meanwhile would appear to have happened in one second. A response that was in flight may be from before or after the suspend, so the next request discards it too.
    */
   ReadResult<MetricsReading> send() throws InterruptedException {
     boolean before = suspended;
@@ -37,7 +36,7 @@ final class MetricsRequest {
       member.forgetMetrics();
     }
     MetricsReading earlier = member.metrics.last();
-    // Shares memory with the earlier reading, as many similar readings are kept.
+    // Share memory with the previous reading, because many similar readings are kept.
     return earlier == null ? outcome : outcome.map(page -> page.sharing(earlier));
   }
 
@@ -45,7 +44,9 @@ final class MetricsRequest {
     return wallClock.jumps(clock.nanoTime(), 1_000_000 * clock.instant().toEpochMilli());
   }
 
-  /** Rejects another member's metrics, the result of a wrong metrics address. */
+  /**
+   * Rejects metrics that come from another member, which happens if the metrics address is wrong.
+   */
   private ReadResult<MetricsReading> own(ReadResult<MetricsReading> outcome) {
     MetricsReading page = outcome.answer();
     String id = member.latestId();

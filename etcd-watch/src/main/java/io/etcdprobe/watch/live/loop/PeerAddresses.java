@@ -22,19 +22,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Assigns the local member's connections to its peers, by the peer URLs in the member list.
- * Addresses of several members, or of the local one, are ambiguous and left out. Connections from
- * an address that is not among a peer's URLs (several addresses, NAT) are left out too.
+ * Matches the local member's TCP connections to its peers, using the peer URLs in the member list. An address that several members share, including the local one, is ambiguous and ignored. Connections from an address that is not in a peer's URLs (multihoming, NAT) are also ignored.
  */
 final class PeerAddresses {
 
   /**
-   * Most ports. The kernel's filter takes 64, and a cluster with more ports is on one machine,
-   * where connections are ambiguous anyway.
+   * The maximum number of peer ports. The kernel's filter accepts 64, but a cluster with this many ports runs on one machine, where connections are ambiguous anyway.
    */
   private static final int MOST_PORTS = 32;
 
-  /** Timeout of a name lookup. */
   private static final long LOOKUP_TIMEOUT_NANOS = 2_000_000_000L;
 
   private record Place(String address, int port) {}
@@ -44,7 +40,9 @@ final class PeerAddresses {
   private final Map<Place, String> byPlace = new HashMap<>();
   private final Map<String, String> byAddress = new HashMap<>();
 
-  /** Whether the member on this machine has an address of it, and whether another one has. */
+  /**
+   * Whether the local member, and whether any other member, has a peer address on this machine.
+   */
   private boolean ownIsLocal;
 
   private boolean otherIsLocal;
@@ -52,11 +50,11 @@ final class PeerAddresses {
   private PeerAddresses() {}
 
   /**
-   * Resolves the members' names, which may take two seconds for each URL.
+   * Resolves the members' peer URLs, which may take up to 2s per URL.
    *
-   * @param members of the cluster
-   * @param self id of the member on this machine
-   * @param local whether an address is this machine's
+   * @param members the members of the cluster
+   * @param self the ID of the member on this machine
+   * @param local tests whether an address belongs to this machine
    */
   static PeerAddresses of(
       List<MemberInfo> members, String self, NameService names, Predicate<String> local)
@@ -94,18 +92,22 @@ final class PeerAddresses {
           places.add(new Place(plain(address), url.port()));
         }
       } catch (IllegalArgumentException | UnknownHostException | TimeoutException unknown) {
-        // Other URLs may resolve.
+        // Skip this URL, because the member's other URLs may still resolve.
       }
     }
     return places;
   }
 
-  /** The address without a zone. */
+  /**
+   * Returns the address as text, without an IPv6 zone.
+   */
   private static String plain(InetAddress address) {
     return address.getHostAddress().replaceFirst("%.*", "");
   }
 
-  /** Whether the address is one of this machine. */
+  /**
+   * Returns whether the address belongs to this machine.
+   */
   static boolean local(String address) {
     try {
       return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
@@ -114,12 +116,16 @@ final class PeerAddresses {
     }
   }
 
-  /** The ports for the kernel's filter. */
+  /**
+   * Returns the peer ports, which the kernel uses to filter sockets.
+   */
   Set<Integer> ports() {
     return Set.copyOf(ports);
   }
 
-  /** Why the kernel's figures of the connections would be useless; empty if they are not. */
+  /**
+   * Returns the reason why the kernel's TCP statistics cannot be used, or an empty string if they can.
+   */
   String useless() {
     if (own.isEmpty()) {
       return "the members' peer addresses are unknown";
@@ -133,7 +139,9 @@ final class PeerAddresses {
     return byPlace.isEmpty() ? "no other member has an address of its own" : "";
   }
 
-  /** Assigns connections to peers. */
+  /**
+   * Matches TCP connections to peers and drops the unrelated ones.
+   */
   PeerReading reading(List<TcpConnection> all) {
     boolean here = false;
     List<PeerConnection> connections = new ArrayList<>();

@@ -13,19 +13,22 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Totals for each peer over all its connections, including ended ones. Use from one thread at a
- * time.
+ * Accumulates TCP counters for each peer over all its connections, including closed ones. This class is not thread-safe.
  */
 final class PeerCounters {
 
-  /** Two starts of a silence this close are one silence: its start is known to a millisecond. */
+  /**
+   * Two silences that start within this time of each other are the same silence. A start time is accurate only to a millisecond.
+   */
   private static final long SAME_NANOS = 50_000_000;
 
   private static final class Totals {
     private long sent;
     private long lost;
 
-    /** The highest value of {@link #lost}, which falls when a duplicate is reported late. */
+    /**
+     * The highest value of {@link #lost}, which can decrease when a duplicate is reported late.
+     */
     private long mostLost;
 
     private long silences;
@@ -41,11 +44,10 @@ final class PeerCounters {
   private Map<Long, Seen> before = new HashMap<>();
 
   /**
-   * Adds a reading.
+   * Adds a reading to the totals.
    *
-   * @param now when it was taken, monotonic nanoseconds
-   * @param talkative ids of the peers that exchange a message with the local member each heartbeat
-   *     interval: all if it leads, else the leader
+   * @param now the monotonic time of the reading, in nanoseconds
+   * @param talkative the IDs of the peers that exchange a message with the local member every heartbeat interval. These are all peers if the local member is the leader, and otherwise only the leader.
    */
   void see(
       PeerReading reading,
@@ -78,7 +80,9 @@ final class PeerCounters {
     }
   }
 
-  /** A connection may be older than this process, so its first reading only begins the count. */
+  /**
+   * Adds the difference between two readings of a connection. The first reading is only a baseline, because the connection may be older than this process.
+   */
   private void add(Seen latest, @Nullable Seen earlier) {
     if (earlier != null) {
       Totals sum = of(latest.peer);
@@ -95,7 +99,7 @@ final class PeerCounters {
       boolean talkative,
       long heartbeatNanos,
       long electionNanos) {
-    // One heartbeat interval without a message is no silence: that is how often they come.
+    // A gap of one heartbeat interval between messages is normal and does not count as silence.
     if (silent == null || !talkative || silent <= 2 * heartbeatNanos) {
       return;
     }
@@ -113,7 +117,9 @@ final class PeerCounters {
     }
   }
 
-  /** How long nothing has come over any connection; null if nothing ever did. */
+  /**
+   * Returns the time since any connection to the peer last received data, or null if none ever has.
+   */
   private static @Nullable Long silentNanos(PeerPath path) {
     long silent = path.silentNanos();
     return silent == Long.MAX_VALUE ? null : (Long) silent;
@@ -127,7 +133,9 @@ final class PeerCounters {
     return totals.computeIfAbsent(peer, absent -> new Totals());
   }
 
-  /** The state of the connections to one peer. */
+  /**
+   * Returns the state of the connections to one peer.
+   */
   PeersReport.Peer report(String id, String name, PeerReading reading) {
     Totals sum = of(id);
     PeerPath path = path(id, reading);

@@ -20,23 +20,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the local member's connections to its peers, by the kernel's figures. One thread follows
- * the members' addresses, another samples; any thread may read.
+ * Samples the kernel's TCP statistics for the local member's connections to its peers. One thread tracks the members' addresses and another takes the samples. Any thread may read the results.
  */
 final class PeerSampler {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** Time until names are resolved again. */
+  /**
+   * The time after which host names are resolved again.
+   */
   private static final long NAMES_HOLD_NANOS = 60 * SECOND;
 
   private static final int KEPT = 60;
   private static final long KEPT_NANOS = 45 * SECOND;
 
-  /** Retransmissions of a segment in a row that are unusual. */
+  /**
+   * The number of consecutive retransmissions of a segment that counts as unusual.
+   */
   private static final int UNUSUAL = 2;
 
-  /** With a second between two readings, a path is silent for longer than its heartbeats. */
+  /**
+   * The number of readings needed. At one per second, they cover a silence longer than the heartbeat interval.
+   */
   private static final int ENOUGH = 3;
 
   private final SleepClock clock;
@@ -50,7 +55,9 @@ final class PeerSampler {
   private long followedAt;
 
   /**
-   * @param quiet is ended by unusual readings
+   * Creates a sampler that has no readings yet.
+   *
+   * @param quiet the quiet period, which an unusual reading ends
    */
   PeerSampler(SleepClock clock, QuietPeriod quiet) {
     this.clock = clock;
@@ -58,10 +65,10 @@ final class PeerSampler {
   }
 
   /**
-   * Follows the members' addresses.
+   * Updates the peer addresses from the member list.
    *
-   * @param members the cluster's list, null if unknown
-   * @param self id of the member on this machine, empty if unknown
+   * @param members the member list, or null if it is unknown
+   * @param self the ID of the member on this machine, or an empty string if it is unknown
    */
   void follow(@Nullable List<MemberInfo> members, String self, NameService names)
       throws InterruptedException {
@@ -85,7 +92,9 @@ final class PeerSampler {
     followedAt = now;
   }
 
-  /** Takes one sample. */
+  /**
+   * Takes one sample of the peer connections, and ends the quiet period if it shows repeated retransmissions.
+   */
   void sample(
       LocalSource.Connections sockets,
       @Nullable RaftReading raft,
@@ -127,7 +136,9 @@ final class PeerSampler {
     return connection.sending().timeouts() >= (connection.open() ? UNUSUAL : 1);
   }
 
-  /** Between two followers only a message in 1.7 s passes, so silence is normal there. */
+  /**
+   * Returns the peers that exchange heartbeats with the local member. Two followers exchange only one message every 1.7s, so silence between them is normal.
+   */
   private static Set<String> talkative(@Nullable RaftReading raft, Set<String> peers) {
     if (raft == null || !raft.hasLeader()) {
       return Set.of();
@@ -135,23 +146,29 @@ final class PeerSampler {
     return raft.leads() ? new HashSet<>(peers) : Set.of(raft.leaderId());
   }
 
-  /** The latest readings. */
+  /**
+   * Returns the latest readings, oldest first.
+   */
   List<ReadResult<PeerReading>> all() {
     return readings.all();
   }
 
-  /** Whether there are enough readings to see a path that is cut, or no peers. */
+  /**
+   * Returns whether there are enough readings to detect a broken network link, or there are no peers.
+   */
   boolean settled() {
     return (addresses != null && peers.isEmpty()) || readings.all().size() >= ENOUGH;
   }
 
-  /** The present state. */
+  /**
+   * Returns the current state of the peer connections.
+   */
   PeersReport report() {
     if (addresses == null) {
       return PeersReport.notKnown("the member's peers are unknown");
     }
     if (peers.isEmpty()) {
-      return new PeersReport("", List.of()); // the only member
+      return new PeersReport("", List.of()); // The cluster has only one member.
     }
     ReadResult<PeerReading> latest = readings.latest();
     if (latest == null) {

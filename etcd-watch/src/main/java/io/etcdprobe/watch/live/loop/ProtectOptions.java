@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The options of {@code --protect}.
+ * Holds the options of {@code --protect}.
  *
- * @param stateDirectory holds the limits across restarts. Only the mode {@code on} uses it
+ * @param stateDirectory the directory that preserves the limits across restarts. Only the mode {@code on} uses it.
  */
 public record ProtectOptions(Protection.Mode mode, Path stateDirectory) {
 
   /**
    * Creates the state directory if the mode needs it.
    *
-   * @throws IOException if it cannot be written, with a line for the user
+   * @throws IOException if the directory is not writable. The message is meant for the user.
    */
   public void prepare() throws IOException {
     if (mode != Protection.Mode.ON) {

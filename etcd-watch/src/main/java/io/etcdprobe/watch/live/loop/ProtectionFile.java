@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link ProtectionState} of one cluster in a file. The file may be on the disk that
- * hangs, so another thread reads and writes it. Nothing waits for a write, because old state only
- * makes the limits stricter. Use it from one thread.
+ * Stores the {@link ProtectionState} of one cluster in a file. The file may be on the disk that hangs, so all I/O runs on another thread. Nothing waits for a write, because outdated state only makes the limits stricter. Call its methods from a single thread.
  */
 final class ProtectionFile implements AutoCloseable {
 
-  /** A finding changes the state every second, which is not worth a write to a sick disk. */
+  /**
+   * The minimum time between routine writes. A finding changes the state every second, which is not worth a write to an unhealthy disk.
+   */
   private static final Duration ROUTINE = Duration.ofSeconds(30);
 
   private static final Duration CLOSING = Duration.ofMillis(300);
@@ -38,9 +38,9 @@ final class ProtectionFile implements AutoCloseable {
   private Instant writtenAt = Instant.MIN;
 
   /**
-   * Starts to read the file.
+   * Starts reading the state file in the background.
    *
-   * @param notices receives a line, on any thread, if the file cannot be read or written
+   * @param notices receives a one-line message, on any thread, if the file cannot be read or written
    */
   ProtectionFile(Path directory, String clusterId, Instant now, Consumer<String> notices) {
     this.file = directory.resolve("protect-" + clusterId + ".json");
@@ -64,7 +64,9 @@ final class ProtectionFile implements AutoCloseable {
     }
   }
 
-  /** Returns the state of the previous run; null while it is being read. */
+  /**
+   * Returns the state of the previous run, or null while it is still being read.
+   */
   @Nullable ProtectionState loaded(Instant now) {
     ProtectionState state = loaded;
     if (state == null && now.isAfter(readDeadline)) {
@@ -74,7 +76,9 @@ final class ProtectionFile implements AutoCloseable {
     return state;
   }
 
-  /** Starts to write the state if it has changed, unless a write is still in progress. */
+  /**
+   * Starts writing the state in the background if it has changed, unless a write is still in progress.
+   */
   void save(ProtectionState state, Instant now) {
     latest = state;
     boolean urgent =
@@ -111,7 +115,9 @@ final class ProtectionFile implements AutoCloseable {
     return Thread.ofPlatform().daemon().name("protection-state").start(task);
   }
 
-  /** Writes the latest state, and waits a moment for that. */
+  /**
+   * Writes the latest state and waits briefly for the write to finish.
+   */
   @Override
   public void close() {
     try {

@@ -17,10 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects endpoints that do not lead to a single member of the cluster, but to another cluster, a
- * proxy or a load balancer. etcd's own gRPC proxy lists itself as a member without an identifier
- * (server/proxy/grpcproxy/cluster.go, MemberList). Behind a load balancer the answers come from one
- * member now and from another later.
+ * Detects endpoints that lead to another cluster, a proxy or a load balancer instead of a single member. etcd's own gRPC proxy lists itself as a member without an ID (server/proxy/grpcproxy/cluster.go, MemberList). Behind a load balancer, the responses come from different members over time.
  */
 final class ProxyDetector {
 
@@ -28,12 +25,13 @@ final class ProxyDetector {
 
   private ProxyDetector() {}
 
-  /** An answer: its time and the identifier of the member that gave it. */
+  /**
+   * Holds the time of a response and the ID of the member that sent it.
+   */
   private record Answer(long nanos, String id) {}
 
   /**
-   * The identifier of the cluster of most endpoints, by their last answers; empty if unknown. Of
-   * two with as many endpoints, it is the one with more present answers.
+   * Returns the cluster ID that most endpoints reported last, or an empty string if it is unknown. A tie goes to the cluster with more endpoints that currently respond.
    */
   static String cluster(Collection<WatchedMember> members) {
     Map<String, Integer> endpoints = new LinkedHashMap<>();
@@ -52,9 +50,9 @@ final class ProxyDetector {
   }
 
   /**
-   * A report on an endpoint that does not lead to a single member; null if nothing suggests that.
+   * Returns the reason why an endpoint does not lead to a single member of the cluster, or null if it appears to.
    *
-   * @param cluster the cluster's identifier
+   * @param cluster the ID of the watched cluster
    */
   static @Nullable UnwatchedMember of(WatchedMember member, String cluster) {
     StatusReading status = member.status.last();
@@ -85,7 +83,9 @@ final class ProxyDetector {
         : null;
   }
 
-  /** Whether the list is a gRPC proxy's own, without members. */
+  /**
+   * Returns whether the member list comes from a gRPC proxy, which lists itself instead of the members.
+   */
   static boolean ofProxy(List<MemberInfo> listed) {
     for (MemberInfo member : listed) {
       if (member.id().equals(NO_IDENTIFIER)) {
@@ -95,7 +95,9 @@ final class ProxyDetector {
     return false;
   }
 
-  /** Nearly always it has not, and then the answers need not be sorted. */
+  /**
+   * Returns whether the endpoint may have responded with several member IDs. This is rare, so checking it first avoids sorting the responses.
+   */
   private static boolean hasSeveralIds(WatchedMember member) {
     StatusReading last = member.status.last();
     return last == null
@@ -130,7 +132,9 @@ final class ProxyDetector {
     return answers;
   }
 
-  /** Whether a member answers again after another one did, which a replaced member never does. */
+  /**
+   * Returns whether a member responded again after another member did. This never happens when a member is simply replaced.
+   */
   private static boolean comesBack(List<Answer> answers) {
     Set<String> gone = new HashSet<>();
     String last = "";

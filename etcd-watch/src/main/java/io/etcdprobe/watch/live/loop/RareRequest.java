@@ -1,17 +1,16 @@
 package io.etcdprobe.watch.live.loop;
 
 /**
- * Lets only every fourth request to a source through while other sources have the same data. One
- * thread uses it.
+ * Allows only every fourth request to a source while other sources provide the same data. This class is not thread-safe.
  */
 final class RareRequest {
 
   private int passed;
 
   /**
-   * Whether the request is due now.
+   * Returns whether the request should be sent this time.
    *
-   * @param needed whether no other source has the data
+   * @param needed true if no other source provides the data
    */
   boolean due(boolean needed) {
     passed = needed || passed + 1 >= WatchOptions.RARELY ? 0 : passed + 1;

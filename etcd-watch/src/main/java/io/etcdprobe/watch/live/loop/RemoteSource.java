@@ -35,14 +35,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a member over gRPC and HTTP. If it has a separate HTTP address, metrics and health are read
- * there. The live raft state is read at the address that serves it: {@code
- * --listen-client-http-urls} takes it away from the client URL, and {@code --listen-metrics-urls}
- * does not have it.
+ * Reads a member over gRPC and HTTP. If the member has a separate HTTP address, metrics and health are read there. The live Raft state is read from whichever address serves it, because {@code --listen-client-http-urls} moves it away from the client URL but {@code --listen-metrics-urls} does not serve it.
  */
 final class RemoteSource implements MemberSource {
 
-  /** Time until the start options are read again, as the member may have been restarted. */
+  /**
+   * The time after which the startup flags are reread, because the member may have restarted.
+   */
   private static final long OPTIONS_VALID_NANOS = 30_000_000_000L;
 
   private final NanoClock clock;
@@ -54,10 +53,14 @@ final class RemoteSource implements MemberSource {
   private final MetricsParser parser;
   private final CertificateReader certificates;
 
-  /** The separate address of HTTP, given or found; null if HTTP is at the client URL. */
+  /**
+   * The client for the separate HTTP address, configured or detected, or null if the client URL serves HTTP.
+   */
   private volatile @Nullable MemberHttp apart;
 
-  /** Held while the start options are read, which may take as long as the member hangs. */
+  /**
+   * The lock held while reading the startup flags, which can block for as long as the member hangs.
+   */
   private final ReentrantLock readingOptions = new ReentrantLock();
 
   private volatile long optionsReadAt;
@@ -65,12 +68,16 @@ final class RemoteSource implements MemberSource {
   private boolean found;
   private boolean closed;
 
-  /** Whether the client URL has ever answered over gRPC, and over HTTP. */
+  /**
+   * Whether the client URL has ever responded over gRPC, and whether it has over HTTP.
+   */
   private volatile boolean grpcAnswers;
 
   private volatile boolean httpAnswers;
 
-  /** Whether the separate address was the last to serve the live raft state. */
+  /**
+   * Whether the live Raft state was last served by the separate HTTP address.
+   */
   private volatile boolean raftApart;
 
   RemoteSource(
@@ -95,7 +102,9 @@ final class RemoteSource implements MemberSource {
     this.certificates = certificates;
   }
 
-  /** A request over HTTP. */
+  /**
+   * Sends one HTTP request.
+   */
   private interface Request<T> {
     T send() throws SourceException, InterruptedException;
   }
@@ -115,8 +124,7 @@ final class RemoteSource implements MemberSource {
   }
 
   /**
-   * If the address answers HTTP but not gRPC, it serves HTTP alone. A failure of gRPC there does
-   * not concern the member.
+   * Sends a gRPC request. If the address has only ever responded over HTTP, a failure is reported as a wrong port rather than as a problem of the member.
    */
   private <T> ReadResult<T> overGrpc(Supplier<ReadResult<T>> request) {
     ReadError own = credentials.lacking();
@@ -147,7 +155,9 @@ final class RemoteSource implements MemberSource {
     return other == null ? client : other;
   }
 
-  /** Its start options; null if unknown. Never waits for another caller. */
+  /**
+   * Returns the member's startup flags, or null if they are unknown. Never waits for another caller.
+   */
   private @Nullable StartSettings startSettings() {
     if (readingOptions.tryLock()) {
       try {
@@ -170,8 +180,7 @@ final class RemoteSource implements MemberSource {
   }
 
   /**
-   * Searches a separate HTTP address if the client URL does not serve HTTP; returns whether it
-   * found one.
+   * Looks for a separate HTTP address if the client URL does not serve HTTP, and returns whether one was found.
    */
   private boolean finds(@Nullable ReadError error) {
     if (apart != null || error == null || error.ofMember()) {
@@ -192,8 +201,7 @@ final class RemoteSource implements MemberSource {
   }
 
   /**
-   * Drops a found address after a refused connection: the member may have another one after a
-   * restart.
+   * Forgets a detected HTTP address after a refused connection, because the member may have restarted with another one.
    */
   private synchronized void dropAddress(@Nullable ReadError error) {
     MemberHttp other = apart;
@@ -288,7 +296,7 @@ final class RemoteSource implements MemberSource {
 
   @Override
   public ReadResult<V2Store> v2Store() throws InterruptedException {
-    // It is served where the live raft state is.
+    // The v2 API is served at the same address as the live Raft state.
     return send(() -> (raftApart ? pages() : client).v2Store());
   }
 

@@ -14,29 +14,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when the cluster's revision goes back, and remembers that for longer than the members'
- * histories last. Not thread-safe.
+ * Detects a drop in the cluster's revision, and remembers it for longer than the members' histories are kept. This class is not thread-safe.
  *
- * <p>A linearizable read never returns less than one that ended before it began, even through a
- * member that lags or has just joined. A single member that does has different data, which is
- * another problem, so only the revision of a quorum counts.
+ * <p>A linearizable read never returns a lower revision than a read that finished before it started, even on a member that lags or has just joined. If only one member does, its data has diverged, which is a different problem. So only the revision of a quorum counts.
  */
 final class RevisionTracker {
 
-  /** The highest revision that a quorum has returned, and when the last of those reads ended. */
+  /**
+   * The highest revision that a quorum has returned, and the time at which the last of those reads finished.
+   */
   private long revision;
 
   private long confirmedNanos;
 
-  /** The API servers' keys at that time. */
+  /**
+   * The API servers' keys at the time of the last confirmed revision.
+   */
   private Map<String, Long> keys = Map.of();
 
   private @Nullable RevisionDrop drop;
 
   /**
-   * Takes the latest readings, and returns the latest drop; null if there was none.
+   * Processes the latest readings and returns the latest revision drop, or null if there has been none.
    *
-   * @param alarm whether an alarm blocks writes, so that running API servers have no key
+   * @param alarm whether an alarm blocks writes, in which case even running API servers have no key
    */
   @Nullable RevisionDrop update(
       List<MemberWindow> members,
@@ -52,7 +53,8 @@ final class RevisionTracker {
             .map(List::getLast)
             .sorted(Comparator.comparingLong(RevisionTracker::revision).reversed())
             .toList();
-    // The member list is that of a single member for a moment if that one was set up on its own.
+    // Also require a majority of the reads, because the member list briefly has only one entry if a
+    // member was set up on its own.
     int quorum = Math.max(Math.min(membership.quorum(), voters.size()), reads.size() / 2 + 1);
     ReadResult<ApiServerKeys> latest = kubernetes == null ? null : kubernetes.latest();
     List<ApiServerKeys.Key> current = kubernetes == null ? List.of() : kubernetes.keys();
@@ -61,7 +63,8 @@ final class RevisionTracker {
       long reached = revision(highest.getLast());
       if (reached >= revision) {
         confirm(reached, highest, now);
-        // Keys that were read after one of these reads began may be from after a restore.
+        // Use only keys that were read before one of these reads started, because later ones may be
+        // from after a restore.
         if (!alarm
             && latest != null
             && highest.stream().anyMatch(read -> read.startNanos() - latest.endNanos() >= 0)) {
@@ -81,7 +84,9 @@ final class RevisionTracker {
     return drop;
   }
 
-  /** After a second restore, clients may still hold a revision from before the first. */
+  /**
+   * Returns the highest revision before any drop. After a second restore, clients may still hold a revision from before the first.
+   */
   private long before() {
     return drop == null ? revision : Math.max(revision, drop.from());
   }
@@ -100,7 +105,9 @@ final class RevisionTracker {
     return Objects.requireNonNull(read.answer());
   }
 
-  /** Returns the creating revision of each key that was written after a revision, by address. */
+  /**
+   * Returns the create revision of each key that was modified after the given revision, by API server address.
+   */
   private static Map<String, Long> created(List<ApiServerKeys.Key> keys, long after) {
     Map<String, Long> created = new HashMap<>();
     for (ApiServerKeys.Key key : keys) {

@@ -11,23 +11,28 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the election timeout of a member that does not show it, once for each of its processes.
- * See {@link MemberTiming#ofShortestLease}. One thread measures, and any thread may read.
+ * Measures the election timeout of a member that does not report it, once per etcd process. See {@link MemberTiming#ofShortestLease}. One thread measures, and any thread may read the result.
  */
 final class TimingMeter {
 
   private volatile boolean enabled;
   private volatile @Nullable MemberTiming timing;
 
-  /** The start time of the process that was measured; NaN if it shows none. */
+  /**
+   * The start time of the etcd process that was measured, or NaN if its metrics do not include one.
+   */
   private @Nullable Double process;
 
-  /** Allows measurements. They are not needed if the user gave the timing. */
+  /**
+   * Enables measurements. They are unnecessary if the user specified the timing.
+   */
   void enable() {
     enabled = true;
   }
 
-  /** Measures if needed. That is a write, so it happens only while test writes succeed. */
+  /**
+   * Measures the election timeout if needed. The measurement writes to etcd, so it runs only while test writes succeed.
+   */
   void poll(WatchedMember member, MemberSource source) {
     if (!enabled || !member.ready() || !member.puts.answers() || member.timing() != null) {
       return;

@@ -5,19 +5,23 @@ import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 
 /**
- * Shared by the connections to all members. Close it after the sources.
+ * Holds the resources that the connections to all members share. Close it after closing the sources.
  *
- * @param threads one event loop for gRPC
- * @param parser of metrics pages; it caches names and labels
+ * @param threads the gRPC threads, with one event loop
+ * @param parser the metrics parser, which caches names and labels
  */
 public record Transport(GrpcThreads threads, MetricsParser parser) implements AutoCloseable {
 
-  /** For the members of one cluster. */
+  /**
+   * Creates a transport for the members of one cluster.
+   */
   public static Transport ofOne() {
     return new Transport(new GrpcThreads(), MetricsReadings.parser());
   }
 
-  /** For the members of many clusters. */
+  /**
+   * Creates a transport for the members of many clusters.
+   */
   public static Transport ofMany() {
     return new Transport(new GrpcThreads(), MetricsReadings.parserOfMany());
   }

@@ -39,8 +39,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a cluster. Samplers fill histories in the background. {@link #judge} evaluates the
- * histories and reports what it finds. Call it from one thread, at most twice a second.
+ * Monitors a cluster. Samplers collect results in the background, and {@link #judge} evaluates them and returns a report. Call that method from a single thread, at most twice per second.
  */
 public final class Watch implements AutoCloseable {
 
@@ -65,18 +64,24 @@ public final class Watch implements AutoCloseable {
   private final long began;
   private volatile MemberTiming timing;
 
-  /** What was judged last. */
+  /**
+   * The most recent evaluation.
+   */
   private @Nullable Evaluation judged;
 
   private Consumer<WatchReadings> trace = readings -> {};
 
-  /** Names keys in findings; null if nobody asked for that. */
+  /**
+   * Adds the most written keys to findings, or is null if that feature is not enabled.
+   */
   private @Nullable KeysOnDemand keys;
 
   private @Nullable LeaderProtection protection;
 
   /**
-   * @param shared what the watches of all clusters share; null for the only one
+   * Creates a watch and starts polling.
+   *
+   * @param shared the limits that the watches of all clusters share, or null if there is only one cluster
    */
   private Watch(
       SleepClock clock,
@@ -139,10 +144,10 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Starts watching.
+   * Starts watching a cluster.
    *
-   * @param sources makes the source of the member at an endpoint
-   * @param connections those of the first endpoint's member if it may run on this machine, or null
+   * @param sources creates the source for the member at an endpoint
+   * @param connections the TCP connections of this machine if the first endpoint's member may run here, or null
    */
   public static Watch start(
       WatchOptions options,
@@ -152,10 +157,10 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Starts watching, on a member's machine.
+   * Starts watching a cluster from a member's machine.
    *
-   * @param sources makes the source of the member at an endpoint
-   * @param machine that of the first endpoint's member
+   * @param sources creates the source for the member at an endpoint
+   * @param machine provides readings of the machine on which the first endpoint's member runs
    */
   public static Watch startLocal(
       WatchOptions options, Function<URI, MemberSource> sources, LocalSource machine) {
@@ -163,11 +168,10 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Starts watching by another clock.
+   * Starts watching a cluster with the given clock.
    *
-   * @param clock everything here uses it, the sources too
-   * @param shared what the watches of many clusters share; the caller closes it. Null for the only
-   *     cluster of the process
+   * @param clock the clock for the watch and its sources
+   * @param shared the limits that the watches of many clusters share, which the caller must close, or null if the process has only one cluster
    */
   public static Watch start(
       SleepClock clock,
@@ -178,30 +182,27 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * From now on names the keys that are written most in findings that these may explain. Call it
-   * from the thread that judges.
+   * Enables naming the most written keys in the findings that they may explain. Call this from the evaluation thread.
    *
-   * @param source watches the keys of a member, by the clock of this watch
-   * @param awaited whether such findings may begin some seconds later, to begin with the keys
+   * @param source watches the keys of a member, using the clock of this watch
+   * @param awaited whether such findings may be delayed by a few seconds, so that their initial text includes the keys
    */
   public void nameKeys(KeysOnDemand.Source source, boolean awaited) {
     keys = new KeysOnDemand(clock, source, awaited);
   }
 
   /**
-   * Passes the inputs of every later evaluation to a trace. Call it from the thread that judges.
+   * Passes the inputs of all future evaluations to a trace. Call this from the evaluation thread.
    */
   public void traceTo(Consumer<WatchReadings> trace) {
     this.trace = trace;
   }
 
   /**
-   * From now on keeps the leadership off a sick member, unless the mode is off. Call it once, from
-   * the thread that judges.
+   * Enables moving the leadership away from an unhealthy member, unless the mode is off. Call this once, from the evaluation thread.
    *
-   * @param localOnly whether to move the leadership only away from the first endpoint's member,
-   *     because the other members have sidecars of their own
-   * @param notices receives a line, on any thread, if the state cannot be read or saved
+   * @param localOnly whether to move the leadership only away from the first endpoint's member, because the other members have their own sidecars
+   * @param notices receives a one-line message, on any thread, if the state cannot be read or saved
    */
   public void protect(ProtectOptions how, boolean localOnly, Consumer<String> notices) {
     if (how.mode() != Protection.Mode.OFF) {
@@ -209,56 +210,64 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** The name of the member at the first endpoint; its address while the name is unknown. */
+  /**
+   * Returns the name of the member at the first endpoint, or its address while the name is unknown.
+   */
   public String localMember() {
     return members.first().displayName();
   }
 
-  /** The timing that the first endpoint's member was judged with last. Any thread may ask. */
+  /**
+   * Returns the election timing that the last evaluation used for the first endpoint's member. Any thread may call this.
+   */
   public MemberTiming timing() {
     return timing;
   }
 
-  /** The fdatasyncs of all members' WALs. Any thread may use it. */
+  /**
+   * Returns the heatmap of all members' WAL fdatasyncs. Any thread may use it.
+   */
   public HeatmapRecorder heatmap() {
     return heatmap;
   }
 
-  /** Returns the recent latencies and statuses. Any thread may use it. */
+  /**
+   * Returns the recent latencies and statuses. Any thread may use the result.
+   */
   public ClusterHistory history() {
     return history;
   }
 
-  /** Returns the steps that led to the last report; null before the first one. */
+  /**
+   * Returns the evaluation that produced the last report, or null before the first report.
+   */
   public @Nullable Evaluation evaluation() {
     return judged;
   }
 
-  /** Whether members are asked less often because nothing was unusual lately. */
+  /**
+   * Returns whether members are polled less often because nothing unusual has happened recently.
+   */
   public boolean quiet() {
     return quiet.at(clock.nanoTime());
   }
 
   /**
-   * Returns whether it is {@link #quiet}, for a caller that then judges less often. The tasks given
-   * to {@link #whenUnusual} run as soon as the quiet period ends.
+   * Returns whether the watch is {@link #quiet}, for a caller that then evaluates less often. The tasks registered with {@link #whenUnusual} run as soon as the quiet period ends.
    */
   public boolean ease() {
     return quiet.ease();
   }
 
   /**
-   * Takes new readings of everything that matters before a member is stopped. For five seconds
-   * after each call, all members are polled every second, and reports include the hold and a
-   * comparison of the members' data. Any thread may call it.
+   * Refreshes all readings that matter before a member is stopped. For 5s after each call, all members are polled every second, and reports include the hold and a comparison of the members' data. Any thread may call this.
    */
   public void inspect() {
     quiet.inspect();
   }
 
   /**
-   * Ends the quiet period if a read that needs the quorum hangs. The samplers themselves notice
-   * only when it fails, which takes as long as their timeout.
+   * Ends the quiet period if a linearizable read hangs. The samplers would notice this only when the read times out.
    */
   public void lookAtPulse() {
     long now = clock.nanoTime();
@@ -268,28 +277,25 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Registers a task that wakes a caller that judges less often during {@link #quiet}.
+   * Registers a task that wakes a caller that evaluates less often while the watch is {@link #quiet}.
    *
-   * @param waking quick, may run on any thread
+   * @param waking the task, which must be fast and may run on any thread
    */
   public void whenUnusual(Runnable waking) {
     quiet.add(waking);
   }
 
   /**
-   * Whether each endpoint has an outcome, an answer or a failure, of its raft state, status,
-   * metrics, member list and linearizable read, and its machine was asked.
+   * Returns whether every endpoint has a first result (success or failure) for its Raft state, status, metrics, member list and linearizable read, and reading its startup flags was attempted.
    */
   public boolean ready() {
     return members.samplers().stream().allMatch(sampler -> sampler.member.ready());
   }
 
   /**
-   * Whether the last judgement would be the same at the end of a watch of this length, as far as
-   * that can be known: nothing was found or is suspected, and each rule has had enough answers, of
-   * which none was unusual. A finding that waiting cannot change is no reason to go on.
+   * Returns whether a watch of the given length can stop early because its verdict is not expected to change. This requires that nothing is found or suspected, and that each rule has had enough responses, none of them unusual. Permanent findings are ignored, because waiting cannot change them.
    *
-   * @param length from the start of this watch
+   * @param length the planned duration, measured from the start of this watch
    */
   public boolean settled(Duration length) {
     return judged != null
@@ -306,8 +312,7 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Reports what is found at this moment. That takes a while, and the member on this machine may
-   * wait for the processor meanwhile. So it is offered several times.
+   * Evaluates the cluster and returns the current report. This takes a while, so it yields the CPU several times in case the etcd member on this machine is waiting for it.
    */
   public WatchReport judge() {
     members.update(clock.nanoTime());
@@ -360,7 +365,9 @@ public final class Watch implements AutoCloseable {
         : report.withProtection(protection.update(evaluation, report.cluster().id()));
   }
 
-  /** A follower that answers, the first endpoint's if possible; else the first endpoint. */
+  /**
+   * Returns the endpoint of the first follower that responds, or the first endpoint if there is none.
+   */
   private URI follower(ClusterWindow window) {
     return window.members().stream()
         .filter(member -> !member.learner() && !window.leads(member))
@@ -370,8 +377,10 @@ public final class Watch implements AutoCloseable {
         .orElse(options.endpoints().getFirst());
   }
 
-  /** Lets others that wait for this processor run first. If nobody waits, it costs nothing. */
-  @SuppressWarnings("ThreadPriorityCheck") // a courtesy, nothing depends on it
+  /**
+   * Lets other threads that are waiting for this CPU run first. This costs nothing if none are waiting.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // Only a hint. Correctness does not depend on it.
   private static void offerProcessor() {
     Thread.yield();
   }

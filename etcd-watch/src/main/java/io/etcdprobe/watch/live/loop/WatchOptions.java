@@ -9,18 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a watch.
+ * Holds the options of a watch.
  *
- * @param endpoints client URLs, at least one
- * @param interval between two requests to a source
- * @param canary the key that is read, and written if allowed
- * @param discover whether all listed members are watched
- * @param timing of members that do not show their own, or null for etcd's defaults
- * @param peerInterval the interval for all members but the first endpoint's. It differs from {@code
- *     interval} only if these members have a watch of their own on their machines
- * @param eases whether polling runs at about half the rate while nothing is unusual
- * @param rounds for one of many clusters: time between two rounds of requests while nothing is
- *     unusual; else null
+ * @param endpoints the client URLs, at least one
+ * @param interval the time between two requests to a source
+ * @param canary the key for test reads and, if allowed, test writes
+ * @param discover whether all members in the member list are watched
+ * @param timing the election timing to assume for members that do not report theirs, or null for etcd's defaults
+ * @param peerInterval the interval for all members except the one at the first endpoint. It differs from {@code interval} only if those members have their own watch on their machines.
+ * @param eases whether polling drops to about half the rate while nothing is unusual
+ * @param rounds the time between two polling rounds while nothing is unusual if the cluster is part of a fleet, or null otherwise
  */
 public record WatchOptions(
     List<URI> endpoints,
@@ -33,14 +31,12 @@ public record WatchOptions(
     @Nullable Duration rounds) {
 
   /**
-   * The longest interval. Answers are current for five seconds, and the raft state is polled twice
-   * in an interval.
+   * The maximum polling interval. A response counts as current for 5s, and the Raft state is polled twice per interval.
    */
   public static final Duration LONGEST_INTERVAL = Duration.ofSeconds(8);
 
   /**
-   * Some requests are made only once in this many intervals: those with the same answer on every
-   * member, and those whose data other sources have too.
+   * The number of intervals between two low-priority requests. These are requests that return the same data on every member, or data that other sources also provide.
    */
   static final int RARELY = 4;
 
@@ -48,12 +44,16 @@ public record WatchOptions(
 
   private static final Duration RARE_HOLDS_AT_LEAST = Duration.ofSeconds(30);
 
-  /** Takes a copy of the list. */
+  /**
+   * Makes an immutable copy of the endpoints.
+   */
   public WatchOptions {
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Polls every member at the same interval, always. */
+  /**
+   * Creates options that always poll every member at the same interval.
+   */
   public WatchOptions(
       List<URI> endpoints,
       Duration interval,
@@ -64,9 +64,9 @@ public record WatchOptions(
   }
 
   /**
-   * Polls the members of one of many clusters.
+   * Returns the options for a cluster that is part of a fleet.
    *
-   * @param rounds time between two rounds of requests while nothing is unusual; else each second
+   * @param rounds the time between two polling rounds while nothing is unusual. At other times, members are polled every second.
    */
   public static WatchOptions inRounds(
       List<URI> endpoints,
@@ -77,7 +77,9 @@ public record WatchOptions(
     return new WatchOptions(endpoints, CLOSELY, canary, discover, timing, CLOSELY, true, rounds);
   }
 
-  /** Returns the intervals of all sources of a member. */
+  /**
+   * Returns the polling intervals for all sources of a member.
+   */
   MemberIntervals intervals(URI endpoint) {
     MemberIntervals all = MemberIntervals.of(interval(endpoint), metricsInterval(endpoint));
     if (!eases || rounds != null) {
@@ -86,21 +88,24 @@ public record WatchOptions(
     return endpoint.equals(endpoints.getFirst()) ? all.local(canary.written()) : all.peer();
   }
 
-  /** The interval of most sources of a member. */
+  /**
+   * Returns the polling interval that most sources of a member use.
+   */
   SourceInterval interval(URI endpoint) {
     return interval(endpoint, 2);
   }
 
   /**
-   * The interval of a member's metrics, which cost it far more time than any other request:
-   * milliseconds that delay its clients.
+   * Returns the polling interval for a member's metrics. Serving them costs the member milliseconds, far more than any other request, and delays its clients.
    */
   SourceInterval metricsInterval(URI endpoint) {
     return interval(endpoint, 4);
   }
 
   /**
-   * @param factor by which the interval is longer while nothing is unusual
+   * Returns a member's polling interval.
+   *
+   * @param factor the factor by which the interval grows while nothing is unusual
    */
   private SourceInterval interval(URI endpoint, int factor) {
     Duration usual = endpoint.equals(endpoints.getFirst()) ? interval : peerInterval;
@@ -111,15 +116,16 @@ public record WatchOptions(
   }
 
   /**
-   * How long an answer to a request made {@link #RARELY} is valid: until the second request after
-   * it is due, at least half a minute.
+   * Returns how long the response to a request that is sent {@link #RARELY} stays valid. That is two of its intervals, but at least 30s.
    */
   long rareHoldsNanos() {
     long quiet = rounds == null ? interval(endpoints.getFirst()).quietNanos() : rounds.toNanos();
     return Math.max(RARE_HOLDS_AT_LEAST.toNanos(), 2 * RARELY * quiet);
   }
 
-  /** The timing of a member that does not show its own. */
+  /**
+   * Returns the election timing to assume for a member that does not report its own.
+   */
   MemberTiming otherwise() {
     return timing == null ? MemberTiming.ASSUMED : MemberTiming.given(timing);
   }

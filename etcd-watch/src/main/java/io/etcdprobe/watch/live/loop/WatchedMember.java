@@ -18,26 +18,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member at a watched endpoint: its identity, and what it has answered lately. Any thread may
- * read the answers. The identity belongs to the thread that evaluates the cluster.
+ * Holds the identity and the recent responses of the member at a watched endpoint. Any thread may read the responses. Only the evaluation thread may use the identity.
  */
 final class WatchedMember {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** Answers kept: the minute that rules need, at an interval of a second. */
+  /**
+   * The number of responses kept, which covers the one minute that the rules need when polling every second.
+   */
   private static final int KEPT = 120;
 
   private static final long KEPT_NANOS = 65 * SECOND;
 
-  /** Metrics kept: the five minutes that rules need, at the same interval. */
+  /**
+   * The number of metrics readings kept, which covers the five minutes that the rules need when polling every second.
+   */
   private static final int KEPT_METRICS = 320;
 
   private static final long KEPT_METRICS_NANOS = 320 * SECOND;
 
   /**
-   * Shorter with many clusters: a reading of metrics takes some 10 KB, and a thousand members are
-   * watched.
+   * The shorter metrics retention for a fleet, which may have 1,000 members at about 10 KB per reading.
    */
   private static final long KEPT_METRICS_OF_MANY_NANOS = 125 * SECOND;
 
@@ -57,27 +59,39 @@ final class WatchedMember {
   final DailyStalls stalls;
   final DatabaseSizes sizes = new DatabaseSizes();
 
-  /** Its start options, if readable. */
+  /**
+   * The member's startup flags, or null if they are not readable.
+   */
   volatile @Nullable FlagsReading start;
 
-  /** Whether reading its start options was tried. */
+  /**
+   * Whether an attempt was made to read the startup flags.
+   */
   volatile boolean triedStart;
 
-  /** Its identifier, found in its answers or in the cluster's list; empty if unknown. */
+  /**
+   * The member ID from its responses or from the member list, or an empty string if it is unknown.
+   */
   String id = "";
 
-  /** Its etcd name; empty if unknown. */
+  /**
+   * The member's name in etcd, or an empty string if it is unknown.
+   */
   String name = "";
 
-  /** Why the endpoint is not that of a member of this cluster; null if it is, as far as known. */
+  /**
+   * The reason why the endpoint does not belong to a member of this cluster, or null if it appears to.
+   */
   volatile @Nullable UnwatchedMember unwatched;
 
   private final long assumedHeartbeatNanos;
 
   /**
-   * @param many whether it is a member of one of many clusters
-   * @param assumedHeartbeatNanos its heartbeat interval if it does not show its own
-   * @param fsyncs receives its fdatasyncs, as {@link DailyStalls} does
+   * Creates a member that has no results yet.
+   *
+   * @param many whether the member's cluster is part of a fleet
+   * @param assumedHeartbeatNanos the heartbeat interval to assume if the member does not report its own
+   * @param fsyncs receives the member's fdatasyncs, as described in {@link DailyStalls}
    */
   WatchedMember(
       URI endpoint, boolean many, long assumedHeartbeatNanos, ObjLongConsumer<Buckets> fsyncs) {
@@ -91,8 +105,7 @@ final class WatchedMember {
   }
 
   /**
-   * Forgets its metrics. The next reading is compared with none before: what the member counted in
-   * an unknown time would look like the work of a second.
+   * Discards the metrics history, so that the next reading is not compared with an earlier one. Otherwise, counts from a period of unknown length would appear to have happened in one second.
    */
   void forgetMetrics() {
     metrics.clear();
@@ -100,21 +113,24 @@ final class WatchedMember {
     sizes.clear();
   }
 
-  /** Returns whether the endpoint is that of a proxy or load balancer. */
+  /**
+   * Returns whether the endpoint belongs to a proxy or load balancer.
+   */
   boolean proxied() {
     UnwatchedMember reason = unwatched;
     return reason != null && reason.kind() == UnwatchedMember.Kind.PROXY;
   }
 
-  /** Whether the endpoint belongs to another cluster, which has another leader. */
+  /**
+   * Returns whether the endpoint belongs to another cluster, which has its own leader.
+   */
   boolean foreign() {
     UnwatchedMember reason = unwatched;
     return reason != null && reason.kind() == UnwatchedMember.Kind.OTHER_CLUSTER;
   }
 
   /**
-   * Its name for people. While it is unknown, or if we may not ask for it, the address stands for
-   * it. On each machine the loopback address is another member's, so there the identifier does.
+   * Returns the name to show to users. If the name is unknown or may not be read, returns the address. For a loopback address it returns the member ID instead, because that address means a different member on each machine.
    */
   String displayName() {
     String host = String.valueOf(endpoint.getHost());
@@ -123,27 +139,32 @@ final class WatchedMember {
     return name.isEmpty() ? address : name;
   }
 
-  /** The identifier in its latest answer; empty if it never answered. */
+  /**
+   * Returns the member ID from the latest response, or an empty string if the member has never responded.
+   */
   String latestId() {
     RaftReading state = raft.last();
     StatusReading lastStatus = status.last();
     return state != null ? state.memberId() : lastStatus != null ? lastStatus.memberId() : "";
   }
 
-  /** Returns whether its latest raft state and its latest status name different members. */
+  /**
+   * Returns whether the latest Raft state and the latest status have different member IDs.
+   */
   boolean answersWithTwoIds() {
     StatusReading lastStatus = status.last();
     return lastStatus != null && !lastStatus.memberId().equals(latestId());
   }
 
-  /** Whether it has ever answered. */
+  /**
+   * Returns whether the member has ever responded.
+   */
   boolean everAnswered() {
     return raft.last() != null || status.last() != null || metrics.last() != null;
   }
 
   /**
-   * Whether it is a learner, by the cluster's list. A learner does not give the list, but its
-   * status has it.
+   * Returns whether the member is a learner according to the member list. Falls back to the member's status, because a learner does not serve the list.
    */
   boolean learner(List<MemberInfo> listed) {
     for (MemberInfo member : listed) {
@@ -155,25 +176,30 @@ final class WatchedMember {
     return lastStatus != null && lastStatus.learner();
   }
 
-  /** Whether its latest raft state or status is an answer. */
+  /**
+   * Returns whether the latest Raft state request or the latest status request succeeded.
+   */
   boolean answers() {
     return raft.answers() || status.answers();
   }
 
-  /** Whether it answered none of the latest requests for its state. */
+  /**
+   * Returns whether the latest requests for the Raft state, the status and the metrics all failed.
+   */
   boolean silent() {
     return raft.fails() && status.fails() && metrics.fails();
   }
 
-  /** Whether it serves its live raft state, as far as known. */
+  /**
+   * Returns whether the member serves its live Raft state, as far as is known.
+   */
   boolean servesRaft() {
     ReadResult<RaftReading> latest = raft.latest();
     return latest == null || latest.error() == null || latest.error().ofMember();
   }
 
   /**
-   * The live raft state. If the member does not serve it, the status takes its place; if we may not
-   * ask for the status either, the metrics do.
+   * Returns the history of the member's Raft state. If the member does not serve it, it is derived from the status, or from the metrics if the status is not readable either.
    */
   List<ReadResult<RaftReading>> raftStates() {
     if (servesRaft()) {
@@ -186,7 +212,9 @@ final class WatchedMember {
     return states.toList();
   }
 
-  /** Whether it knew a leader at this time, or did not answer. */
+  /**
+   * Returns whether the member had a leader at the given time. Returns true if it had not responded by then.
+   */
   boolean hadLeader(long nanos) {
     RaftReading then = null;
     for (ReadResult<RaftReading> outcome : raftStates()) {
@@ -198,8 +226,7 @@ final class WatchedMember {
   }
 
   /**
-   * Whether there is an outcome, an answer or a failure, of its raft state, status, metrics, member
-   * list and linearizable read, and its machine was asked.
+   * Returns whether there is a first result (success or failure) for the Raft state, status, metrics, member list and linearizable read, and reading the startup flags was attempted.
    */
   boolean ready() {
     return raft.latest() != null
@@ -210,25 +237,33 @@ final class WatchedMember {
         && linearizable.latest() != null;
   }
 
-  /** Whether it returned its list, or will not do so soon. */
+  /**
+   * Returns whether the member has returned the member list, or is not expected to return it soon.
+   */
   private boolean triedMembers() {
     return members.latest() != null
         && (members.last() != null || members.all().size() > 1 || raft.fails());
   }
 
-  /** Its heartbeat interval. */
+  /**
+   * Returns the member's heartbeat interval, or the assumed one if it is unknown.
+   */
   long heartbeatNanos() {
     ElectionTiming timing = timing();
     return timing == null ? assumedHeartbeatNanos : timing.heartbeatNanos();
   }
 
-  /** Its election timeout. */
+  /**
+   * Returns the member's election timeout, or ten assumed heartbeat intervals if it is unknown.
+   */
   long electionNanos() {
     ElectionTiming timing = timing();
     return timing == null ? 10 * assumedHeartbeatNanos : timing.election().toNanos();
   }
 
-  /** Returns the timing in its start options; null if unknown. */
+  /**
+   * Returns the election timing from the member's startup flags, or null if it is unknown.
+   */
   @Nullable ElectionTiming timing() {
     FlagsReading known = start;
     if (known != null && known.timing() != null) {

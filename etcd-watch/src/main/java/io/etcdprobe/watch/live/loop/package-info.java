@@ -1,6 +1,5 @@
 /**
- * The watch loop: samplers poll each member and fill histories, and the engine turns these into a
- * report.
+ * Implements the watch loop. Samplers poll each member and record the results, which are then evaluated to produce a report.
  */
 @NullMarked
 package io.etcdprobe.watch.live.loop;

@@ -5,18 +5,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Limits how many clusters are polled at the full rate, which is about fifteen times the normal
- * one. After some time, a cluster makes room for one that waits; one that is only slow makes room
- * at once for one that fails. Any thread may use it.
+ * Limits how many clusters are polled at the full rate, which is about 15 times the normal rate. After a while, a cluster gives up its slot to one that is waiting. A cluster that is only slow gives up its slot immediately to one that is failing. This class is thread-safe.
  */
 public final class FullRateClusters {
 
-  /** Time after which a cluster makes room for others that wait. */
+  /**
+   * The time after which a cluster gives up its slot if others are waiting.
+   */
   static final long LONGEST_NANOS = 120_000_000_000L;
 
   /**
-   * A cluster that was refused within this time is waiting. It tries at least once a round, and a
-   * round takes a minute at most.
+   * A cluster that was denied a slot within this time counts as waiting. It retries at least once per round, and a round takes at most a minute.
    */
   private static final long WAITING_NANOS = 65_000_000_000L;
 
@@ -35,14 +34,18 @@ public final class FullRateClusters {
   private final long holdsNanos;
   private final Map<Object, Turn> turns = new HashMap<>();
 
-  /** Clusters that made room, with the time. Each may try again when another one has its place. */
+  /**
+   * The clusters that gave up their slot, with the time. Each may request a slot again once another cluster has taken its place.
+   */
   private final Map<Object, Long> gaveWay = new LinkedHashMap<>();
 
   private long refusedAt;
   private boolean refused;
 
   /**
-   * @param most clusters at the full rate at the same time
+   * Creates a limiter with all slots free.
+   *
+   * @param most the maximum number of clusters polled at the full rate at the same time
    * @param holdsNanos how long a cluster keeps the full rate after it last needed it
    */
   FullRateClusters(int most, long holdsNanos) {
@@ -51,11 +54,11 @@ public final class FullRateClusters {
   }
 
   /**
-   * Requests or extends the full rate.
+   * Requests or extends the full polling rate for a cluster.
    *
-   * @param fails whether something fails there, rather than being slow or unusual
-   * @param now of a monotonic clock, nanoseconds
-   * @return whether the cluster has the full rate now
+   * @param fails whether requests to the cluster fail, rather than just being slow or unusual
+   * @param now the monotonic time, in nanoseconds
+   * @return whether the cluster now has the full rate
    */
   synchronized boolean turnsTo(Object cluster, boolean fails, long now) {
     turns.values().removeIf(turn -> now - turn.until > 0);
@@ -102,7 +105,9 @@ public final class FullRateClusters {
     return refused && now - refusedAt < WAITING_NANOS;
   }
 
-  /** Releases the full rate of a cluster that is no longer watched. */
+  /**
+   * Releases the slot of a cluster that is no longer watched.
+   */
   synchronized void leave(Object cluster) {
     turns.remove(cluster);
     gaveWay.remove(cluster);

@@ -5,63 +5,71 @@ import io.etcdprobe.core.watch.member.ReadResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between polling the only cluster of a process and polling one of many. Hundreds of
- * clusters may share a fault, so the extra requests to one of them are limited.
+ * Defines how polling differs between a single cluster and a cluster in a fleet. Hundreds of clusters may share one fault, so extra requests to a cluster in a fleet are limited.
  *
- * @param rounds in which one of many clusters is polled while nothing is unusual; null for the only
- *     cluster
+ * @param rounds the polling rounds of a cluster in a fleet while nothing is unusual, or null for a single cluster
  */
 public record PollingPolicy(@Nullable PollingRounds rounds) {
 
-  /** For the only cluster of a process. */
+  /**
+   * The policy for a process that monitors only one cluster.
+   */
   public static final PollingPolicy ALONE = new PollingPolicy(null);
 
-  /** Enough for the availability rule. */
+  /**
+   * The limit on extra requests to a leaderless member in a fleet. It is enough for the availability rule.
+   */
   private static final int LEADERLESS_OF_MANY = 5;
 
-  /** The process rules call an answer late that takes this much longer than the fastest. */
+  /**
+   * The extra latency over the fastest response at which the process rules consider a response late.
+   */
   private static final long LATE_NANOS = 20_000_000;
 
-  /** Most extra requests in a row to a member that has no leader. */
+  /**
+   * Returns the maximum number of consecutive extra requests to a member that has no leader.
+   */
   public int leaderlessRequests() {
     return rounds == null ? Integer.MAX_VALUE : LEADERLESS_OF_MANY;
   }
 
-  /** Whether the start options of members are read, if they run on this machine. */
+  /**
+   * Returns whether to read the startup flags of members that run on this machine.
+   */
   public boolean readsStartOptions() {
     return rounds == null;
   }
 
   /**
-   * Whether all sources of a member are polled that answers nothing. Else it gets one request a
-   * round until it answers.
+   * Returns whether all sources of a completely unresponsive member are polled. If not, the member gets one request per round until it responds.
    *
-   * @param quiet whether nothing unusual was seen lately
+   * @param quiet whether nothing unusual has been seen recently
    */
   public boolean pollsSilentMember(boolean quiet) {
     return rounds == null || !quiet;
   }
 
   /**
-   * Whether the source that shows most faults is polled each second, even between two rounds.
+   * Returns whether the linearizable read, which reveals most faults, is sent every second even between rounds.
    *
-   * @param latest its latest result
+   * @param latest the latest result of that read
    */
   public boolean pollsEachSecond(@Nullable ReadResult<?> latest) {
     ReadError error = latest == null ? null : latest.error();
     return rounds != null && latest != null && (error == null || error.refusal());
   }
 
-  /** Length from which a stall of the WAL is unusual, nanoseconds. */
+  /**
+   * Returns the minimum duration of a WAL stall that counts as unusual, in nanoseconds.
+   */
   public long unusualStallNanos(long heartbeatNanos) {
     return rounds == null ? heartbeatNanos / 2 : 2 * heartbeatNanos;
   }
 
   /**
-   * Whether an answer is unusually late. Of many clusters, pauses of this process are subtracted:
-   * they would look like a fault of all.
+   * Returns whether a response is unusually late. In a fleet, pauses of this process are subtracted, because they would look like a fault in every cluster.
    *
-   * @param quickest the shortest time that a recent answer of the source took, nanoseconds
+   * @param quickest the lowest latency among the source's recent responses, in nanoseconds
    * @param heartbeatNanos the member's heartbeat interval
    */
   public boolean late(

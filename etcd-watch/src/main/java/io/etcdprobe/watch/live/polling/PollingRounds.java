@@ -1,11 +1,10 @@
 package io.etcdprobe.watch.live.polling;
 
 /**
- * The schedule of one of many clusters while nothing is unusual: all members and sources are polled
- * within half a second, so that an evaluation has answers of one time.
+ * Schedules polling for one of many clusters while nothing is unusual. In each round, all members and sources are polled within 500ms, so that an evaluation compares responses from about the same time.
  *
- * @param originNanos the first round, a nanoTime tick
- * @param everyNanos between two rounds, more than 0
+ * @param originNanos the start of the first round, as a {@code System.nanoTime} value
+ * @param everyNanos the time between two rounds in nanoseconds, greater than 0
  */
 public record PollingRounds(long originNanos, long everyNanos) {
 
@@ -13,9 +12,9 @@ public record PollingRounds(long originNanos, long everyNanos) {
   static final long SPREAD_NANOS = 500_000_000L;
 
   /**
-   * The start of the next round.
+   * Returns the start of the next round, as a {@code System.nanoTime} value.
    *
-   * @param every number of rounds between two requests to a source, 1 or more
+   * @param every the number of rounds between two requests to a source, at least 1
    */
   long next(long now, int every) {
     long step = every * everyNanos;

@@ -8,18 +8,21 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls the sources of one member. Each source has its own interval and its own virtual thread, so
- * that none delays another.
+ * Polls the sources of one member. Each source has its own interval and its own virtual thread, so a slow source does not delay the others.
  */
 public final class PollingThreads implements AutoCloseable {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** One request to a source. */
+  /**
+   * A single request to a source.
+   */
   @FunctionalInterface
   public interface Request {
 
-    /** Makes the request and waits for its result. */
+    /**
+     * Sends the request and waits for the result.
+     */
     void send() throws InterruptedException;
   }
 
@@ -33,9 +36,11 @@ public final class PollingThreads implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param member names the threads
-   * @param quiet reduces polling while it lasts
-   * @param ownDelay learns how late the threads wake
+   * Creates the poller of one member. No thread is started yet.
+   *
+   * @param member the member name, used in thread names
+   * @param quiet the quiet period, during which sources are polled less often
+   * @param ownDelay records how late the polling threads wake up
    */
   public PollingThreads(
       SleepClock clock,
@@ -51,15 +56,17 @@ public final class PollingThreads implements AutoCloseable {
     quiet.add(waking);
   }
 
-  /** Polls a source from now on. */
+  /**
+   * Starts a thread that polls a source.
+   */
   public void start(String source, SourceInterval interval, Request request) {
     start(source, interval, request, () -> false);
   }
 
   /**
-   * Polls a source from now on.
+   * Starts a thread that polls a source.
    *
-   * @param soon whether the next request is due within a second at most; evaluated after each
+   * @param soon checked after each request. If it returns true, the next request is due within 1s.
    */
   public void start(String source, SourceInterval interval, Request request, BooleanSupplier soon) {
     threads.add(
@@ -69,14 +76,14 @@ public final class PollingThreads implements AutoCloseable {
               try {
                 poll(interval, request, soon);
               } catch (InterruptedException ended) {
-                // Closing.
+                // The interrupt comes from close(), so the thread exits.
               }
             }));
   }
 
   private void poll(SourceInterval interval, Request request, BooleanSupplier soon)
       throws InterruptedException {
-    // The first request is made within half a second, even if the interval is long.
+    // Send the first request within 500ms, even if the interval is long.
     clock.sleep(random(Math.min(interval.nanos(), SECOND) / 2));
     PollingTimer timer =
         new PollingTimer(clock.nanoTime(), interval, rounds, PollingThreads::random);
@@ -97,7 +104,9 @@ public final class PollingThreads implements AutoCloseable {
   }
 
   /**
-   * @param dueIfHurrying when the source is due at the latest while all are polled every second
+   * Sleeps until the next request to the source is due.
+   *
+   * @param dueIfHurrying the latest time for the next request while {@code QuietPeriod.hurrying} is true
    */
   private void await(PollingTimer timer, long dueIfHurrying) throws InterruptedException {
     while (true) {
@@ -129,17 +138,23 @@ public final class PollingThreads implements AutoCloseable {
     return ThreadLocalRandom.current().nextLong(nanos);
   }
 
-  /** Wakes the sleeping threads, which then compute their next time again. */
+  /**
+   * Wakes the sleeping threads, so that they recompute the time of their next request.
+   */
   private void wake() {
     threads.forEach(clock::wake);
   }
 
-  /** Whether it is closed. */
+  /**
+   * Returns whether polling has been stopped.
+   */
   public boolean closed() {
     return closed;
   }
 
-  /** Ends polling, also of requests that are under way. */
+  /**
+   * Stops polling and interrupts the requests that are in progress.
+   */
   @Override
   public void close() {
     closed = true;

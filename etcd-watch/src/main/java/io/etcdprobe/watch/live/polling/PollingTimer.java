@@ -4,16 +4,15 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules the requests to one source: the first at once, the second after a random part of the
- * interval, then at the interval. So sources that start together are not polled together.
+ * Schedules the requests to one source. The first request is due immediately, the second after a random fraction of the interval, and the rest once per interval. The random offset prevents sources that start together from being polled together.
  *
- * <p>A source that took longer than its interval is due at once. Missed requests are not made up
- * for. After a pause of the whole process, every source is overdue at the same moment, so each gets
- * a new random time.
+ * <p>If a request takes longer than the interval, the next one is due immediately. Missed requests are skipped. After a pause of the whole process, all sources are overdue at the same moment, so each gets a new random offset.
  */
 final class PollingTimer {
 
-  /** Rules compare several recent results, so a source that was idle delivers them in a hurry. */
+  /**
+   * The number of extra-fast requests after a source was idle. The rules need several recent results to compare.
+   */
   private static final int CATCH_UP_REQUESTS = 2;
 
   private static final long CATCH_UP_NANOS = 1_000_000_000L;
@@ -26,9 +25,11 @@ final class PollingTimer {
   private int catchUp;
 
   /**
-   * @param now of the monotonic clock, nanoseconds
-   * @param rounds of polling while nothing is unusual; null for none
-   * @param random gives a number from 0 up to but not including its argument
+   * Creates a timer whose first request is due immediately.
+   *
+   * @param now the current time of the monotonic clock in nanoseconds
+   * @param rounds the polling rounds to follow while nothing is unusual, or null if rounds are not used
+   * @param random returns a random number from 0 (inclusive) to its argument (exclusive)
    */
   PollingTimer(
       long now, SourceInterval interval, @Nullable PollingRounds rounds, LongUnaryOperator random) {
@@ -38,13 +39,15 @@ final class PollingTimer {
     this.due = now - random.applyAsLong(interval.nanos());
   }
 
-  /** Nanoseconds until the source is due; 0 or less if it is due. */
+  /**
+   * Returns the nanoseconds until the next request is due, or 0 or less if it is already due.
+   */
   long left(long now) {
     return due - now;
   }
 
   /**
-   * The caller has slept until now. If that is an interval too late, a new random time is picked.
+   * Records that the caller woke up. If it overslept by a whole interval or more, the next request gets a new random time.
    */
   void woke(long now) {
     if (now - due >= interval.nanos()) {
@@ -53,9 +56,9 @@ final class PollingTimer {
   }
 
   /**
-   * The quiet period has ended. If the source is due later than in an interval, a random time
-   * within it is picked. One that is polled in rounds has waited longer, and is due in a quarter of
-   * it. One that was {@linkplain #idle idle} is due at once, because its last result is old.
+   * Moves the next request forward because the quiet period has ended.
+   *
+   * <p>If the request is more than one interval away, it moves to a random time within the next interval. A source that is polled in rounds has waited longer, so its request moves to within a quarter of the interval. An {@linkplain #idle idle} source is due immediately, because its last result is old.
    */
   void hurry(long now) {
     if (postponed) {
@@ -68,21 +71,25 @@ final class PollingTimer {
     }
   }
 
-  /** Stretches the quiet interval that has just begun to the idle interval. */
+  /**
+   * Extends the quiet interval that has just started to the length of the idle interval.
+   */
   void idle() {
     postponed = interval.idles();
     due += interval.idleNanos() - interval.quietNanos();
   }
 
-  /** The source is due at this time at the latest. */
+  /**
+   * Makes the next request due no later than the given time.
+   */
   void dueBy(long at) {
     due = at - due < 0 ? at : due;
   }
 
   /**
-   * The source has answered or failed.
+   * Schedules the next request after the previous one has completed or failed.
    *
-   * @param quiet whether nothing is unusual
+   * @param quiet whether the cluster is in a quiet period
    */
   void ended(long now, boolean quiet) {
     postponed = false;

@@ -12,19 +12,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether nothing unusual was seen for a while. All sources are then asked less often. When
- * something unusual is seen, the threads that sleep until a distant question are woken and ask
- * sooner. Any thread may use it.
+ * Tracks whether a cluster is quiet, which means that nothing unusual has been seen for a while. During a quiet period, all sources are polled less often. When something unusual is seen, the sleeping polling threads are woken so that they poll sooner. This class is thread-safe.
  */
 public final class QuietPeriod {
 
-  /** It begins after this time without anything unusual. The rules look back at answers as far. */
+  /**
+   * The time without anything unusual after which a quiet period starts. The rules look back at responses over the same length of time.
+   */
   public static final long AFTER_NANOS = 30_000_000_000L;
 
-  /** The time after which it begins if it never does. */
+  /**
+   * The value for {@code afterNanos} that disables quiet periods.
+   */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** How long an inspection lasts after the last request for it. */
+  /**
+   * How long faster polling lasts after the last call to {@code hurry} or {@code inspect}.
+   */
   private static final long INSPECTION_NANOS = 5_000_000_000L;
 
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
@@ -50,18 +54,18 @@ public final class QuietPeriod {
   }
 
   /**
-   * Of the only cluster that is watched.
+   * Creates the tracker for a process that watches only one cluster.
    *
-   * @param afterNanos the time without anything unusual after which quiet begins, or {@link #NEVER}
+   * @param afterNanos the nanoseconds without anything unusual after which a quiet period starts, or {@link #NEVER}
    */
   public QuietPeriod(NanoClock clock, long afterNanos) {
     this(clock, afterNanos, null, clock.nanoTime());
   }
 
   /**
-   * Of one of many clusters. It begins quiet, and ends only if the cluster gets attention.
+   * Creates the tracker for one of many watched clusters. The cluster starts in a quiet period, which ends only if the cluster gets one of the limited slots for full-rate polling.
    *
-   * @param limits that the clusters share
+   * @param limits the limits that all clusters share
    */
   public static QuietPeriod ofMany(NanoClock clock, SharedLimits limits) {
     return new QuietPeriod(
@@ -69,18 +73,18 @@ public final class QuietPeriod {
   }
 
   /**
-   * Whether it is quiet.
+   * Returns whether the cluster is quiet at the given time.
    *
-   * @param now a nanoTime tick
+   * @param now a {@code System.nanoTime} value
    */
   public boolean at(long now) {
     return now - disturbedAt > afterNanos;
   }
 
   /**
-   * Returns whether it is quiet, for a caller that then sleeps longer. The caller is woken when the
-   * quiet ends. A disturbance at this very moment is either seen here, or it sees that it has to
-   * wake the sleepers.
+   * Returns whether the cluster is quiet, in which case the caller may sleep longer. The caller is woken when the quiet period ends.
+   *
+   * <p>A concurrent disturbance is never missed. Either this method sees the disturbance, or the disturbing thread sees that it must wake the sleeping threads.
    */
   public boolean ease() {
     if (!at(clock.nanoTime())) {
@@ -90,7 +94,9 @@ public final class QuietPeriod {
     return at(clock.nanoTime());
   }
 
-  /** Ends the quiet period, and has sources polled every second for the next five seconds. */
+  /**
+   * Ends the quiet period and switches to polling every second for the next 5s.
+   */
   public void hurry() {
     long now = clock.nanoTime();
     boolean begins = !hurrying(now);
@@ -101,33 +107,45 @@ public final class QuietPeriod {
     }
   }
 
-  /** Returns whether {@link #hurry} was called recently. */
+  /**
+   * Returns whether {@link #hurry} was called within the last 5s.
+   */
   public boolean hurrying(long now) {
     return now - hurriedAt < INSPECTION_NANOS;
   }
 
-  /** Does what {@link #hurry} does, and asks for the readings that only {@code can-stop} needs. */
+  /**
+   * Calls {@link #hurry} and also requests the readings that only {@code can-stop} needs.
+   */
   public void inspect() {
     inspectedAt = clock.nanoTime();
     hurry();
   }
 
-  /** Returns whether {@link #inspect} was called recently. */
+  /**
+   * Returns whether {@link #inspect} was called within the last 5s.
+   */
   public boolean inspecting(long now) {
     return now - inspectedAt < INSPECTION_NANOS;
   }
 
-  /** Notes that something unusual was seen. */
+  /**
+   * Records that something unusual was seen, which ends the quiet period.
+   */
   public void disturb() {
     disturb(false);
   }
 
-  /** Notes that something fails. Among many clusters it goes before what is only unusual. */
+  /**
+   * Records a failure, which ends the quiet period. When many clusters compete for full-rate polling, a failure has priority over behavior that is only unusual.
+   */
   public void alarm() {
     disturb(true);
   }
 
-  /** Notes a suspicion. Among many clusters, the full rate then confirms or refutes it. */
+  /**
+   * Records a suspected problem. When many clusters are watched, this requests full-rate polling to confirm or rule out the problem. With a single cluster, it does nothing.
+   */
   public void suspect() {
     if (attention != null) {
       disturb();
@@ -139,7 +157,7 @@ public final class QuietPeriod {
     if (attention != null) {
       boolean turned = attention.turnsTo(this, fails, now);
       if (ended) {
-        attention.leave(this); // a question that was under way when the watch closed
+        attention.leave(this); // a request was still in progress when the watch closed
       }
       if (!turned) {
         return;
@@ -152,15 +170,14 @@ public final class QuietPeriod {
   }
 
   /**
-   * Ends the quiet period for a critical finding, and for a warning that is not permanent. For any
-   * new finding, too, if no other cluster needs attention.
+   * Ends the quiet period if there is a critical finding, or a warning whose cause is not permanent. If this is the only watched cluster, any new finding also ends the quiet period.
    */
   public void found(List<Finding> findings) {
     Set<String> now = new HashSet<>();
     Severity worst = Severity.INFO;
     for (Finding finding : findings) {
       now.add(finding.member() + " " + finding.cause() + " " + finding.severity());
-      // A warning about the setup can last for weeks, and more readings add nothing to it.
+      // A warning about the setup can last for weeks, and faster polling adds no information.
       boolean urgent = !finding.cause().permanent() || finding.severity() == Severity.CRITICAL;
       worst = urgent && finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
     }
@@ -171,7 +188,9 @@ public final class QuietPeriod {
     }
   }
 
-  /** Returns whether the latest judgment had no finding that needs frequent readings. */
+  /**
+   * Returns whether the latest evaluation had no finding that needs frequent polling.
+   */
   public boolean nothingFound() {
     return nothingFound;
   }
@@ -179,13 +198,15 @@ public final class QuietPeriod {
   /**
    * Registers a task that runs when the quiet period ends.
    *
-   * @param waking quick, may run on any thread
+   * @param waking the task, which must be fast and may run on any thread
    */
   public void add(Runnable waking) {
     sleepers.add(waking);
   }
 
-  /** The cluster is no longer watched. */
+  /**
+   * Records that the cluster is no longer watched and releases its slot for full-rate polling.
+   */
   public void end() {
     ended = true;
     if (attention != null) {
@@ -193,7 +214,9 @@ public final class QuietPeriod {
     }
   }
 
-  /** Removes the task. */
+  /**
+   * Unregisters a task that was passed to {@code add}.
+   */
   public void remove(Runnable waking) {
     sleepers.remove(waking);
   }

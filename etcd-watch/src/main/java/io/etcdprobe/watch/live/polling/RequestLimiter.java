@@ -3,15 +3,18 @@ package io.etcdprobe.watch.live.polling;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the number of concurrent requests. Members that did not answer last time have a separate
- * limit, so that hanging members do not delay others. Any thread may use it.
+ * Limits the number of concurrent requests. Members that did not respond to their last request have a separate limit, so that they cannot delay requests to the other members. This class is thread-safe.
  */
 public final class RequestLimiter {
 
-  /** A request that waits for its answer. */
+  /**
+   * A request that blocks until its response arrives.
+   */
   public interface Request<T> {
 
-    /** Makes the request. */
+    /**
+     * Sends the request and returns the result.
+     */
     T send() throws InterruptedException;
   }
 
@@ -19,22 +22,26 @@ public final class RequestLimiter {
   private final Semaphore silent;
 
   /**
-   * @param most concurrent requests to members that answer, and as many to those that do not
+   * Creates a limiter.
+   *
+   * @param most the maximum number of concurrent requests. It applies separately to responsive members and to unresponsive members.
    */
   RequestLimiter(int most) {
     answering = new Semaphore(most, true);
     silent = new Semaphore(most, true);
   }
 
-  /** For a watch of one cluster. */
+  /**
+   * Returns a limiter with no limit, for watching a single cluster.
+   */
   static RequestLimiter unlimited() {
     return new RequestLimiter(Integer.MAX_VALUE);
   }
 
   /**
-   * Makes the request as soon as the limit permits.
+   * Sends the request as soon as the limit allows it.
    *
-   * @param answers whether the member answered last time
+   * @param answers whether the member responded to its last request
    */
   public <T> T send(boolean answers, Request<T> request) throws InterruptedException {
     Semaphore places = answers ? answering : silent;

@@ -9,8 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures pauses of this process by wake-up delays: of all polling threads, and optionally of a
- * thread that sleeps 25 ms at a time.
+ * Detects pauses of this process by measuring how late its threads wake up. It uses all polling threads and, optionally, a dedicated thread that sleeps for 25ms at a time.
  */
 public final class SchedulingDelay implements AutoCloseable {
 
@@ -20,7 +19,9 @@ public final class SchedulingDelay implements AutoCloseable {
   private final SleepClock clock;
   private @Nullable Thread thread;
 
-  /** The next wake-up of this thread, a nanoTime tick. */
+  /**
+   * The next planned wake-up of the dedicated thread, as a {@code System.nanoTime} value.
+   */
   private long wakes;
 
   private volatile boolean closed;
@@ -29,7 +30,9 @@ public final class SchedulingDelay implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Starts the separate thread. Call it once. */
+  /**
+   * Starts the dedicated measuring thread. Call this method only once.
+   */
   public synchronized void start() {
     wakes = clock.nanoTime() + SLEEP_NANOS;
     thread = clock.start(Thread.ofPlatform().daemon().name("own-delay"), this::run);
@@ -43,7 +46,7 @@ public final class SchedulingDelay implements AutoCloseable {
         woke(due, clock.nanoTime());
       }
     } catch (InterruptedException ended) {
-      // Closing.
+      // The interrupt comes from close(), so the thread exits.
     }
   }
 
@@ -53,9 +56,10 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   /**
-   * A thread has slept until now.
+   * Records how late a thread woke up.
    *
-   * @param due when it should have woken, a nanoTime tick like {@code now}
+   * @param due the planned wake-up time, as a {@code System.nanoTime} value
+   * @param now the actual wake-up time, on the same clock
    */
   void woke(long due, long now) {
     if (now - due >= ProbeDelay.SHORTEST_NANOS) {
@@ -65,7 +69,7 @@ public final class SchedulingDelay implements AutoCloseable {
 
   private synchronized void note(long now, long late) {
     forget(now);
-    // After a pause a thousand threads wake late. The longest delay counts for all.
+    // After a pause, a thousand threads may wake up late. Keep only the longest of their delays.
     while (!delays.isEmpty() && delays.getLast().startNanos() - (now - late) >= 0) {
       delays.removeLast();
     }
@@ -85,10 +89,10 @@ public final class SchedulingDelay implements AutoCloseable {
   }
 
   /**
-   * The longest pause within a period, nanoseconds. Includes one that has not ended yet, if the
-   * separate thread runs.
+   * Returns the longest pause within a period, in nanoseconds. If the dedicated thread is running, this includes a pause that it has not recorded yet.
    *
-   * @param from a nanoTime tick within the last minute, like {@code to}
+   * @param from the start of the period, as a {@code System.nanoTime} value within the last minute
+   * @param to the end of the period, on the same clock
    */
   public synchronized long within(long from, long to) {
     long longest = thread == null ? 0 : Math.min(to - wakes, to - from);
@@ -100,7 +104,9 @@ public final class SchedulingDelay implements AutoCloseable {
     return Math.max(0, longest);
   }
 
-  /** Whether an answer took longer than this, even without the pauses of this process. */
+  /**
+   * Returns whether a request took at least {@code nanos}, after subtracting the longest pause of this process during the request.
+   */
   public boolean late(ReadResult<?> answer, long nanos) {
     long later = answer.nanos() - nanos;
     return later >= 0 && later >= within(answer.startNanos(), answer.endNanos());

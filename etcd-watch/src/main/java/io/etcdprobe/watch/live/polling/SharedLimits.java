@@ -3,22 +3,22 @@ package io.etcdprobe.watch.live.polling;
 import io.etcdprobe.watch.live.timer.SleepClock;
 
 /**
- * Shared by the watches of many clusters in one process. Close it after them.
+ * Holds the limits that the watches of many clusters share in one process. Close it after closing the watches.
  *
- * @param ownDelay pauses of this process
- * @param requestLimiter the limit of concurrent requests
- * @param attention the limit of clusters at the full rate
+ * @param ownDelay measures the pauses of this process
+ * @param requestLimiter limits the number of concurrent requests
+ * @param attention limits the number of clusters that are polled at the full rate
  */
 public record SharedLimits(
     SchedulingDelay ownDelay, RequestLimiter requestLimiter, FullRateClusters attention)
     implements AutoCloseable {
 
   /**
-   * For many clusters.
+   * Creates the limits for watching many clusters.
    *
-   * @param clock by which they all are watched
-   * @param fullRate most clusters at the full rate at the same time, 1 or more
-   * @param requestLimiter most concurrent requests, 1 or more
+   * @param clock the clock that all watches use
+   * @param fullRate the maximum number of clusters polled at the full rate at one time, at least 1
+   * @param requestLimiter the maximum number of concurrent requests, at least 1
    */
   public static SharedLimits of(SleepClock clock, int fullRate, int requestLimiter) {
     SchedulingDelay ownDelay = new SchedulingDelay(clock);
@@ -29,7 +29,9 @@ public record SharedLimits(
         new FullRateClusters(fullRate, QuietPeriod.AFTER_NANOS));
   }
 
-  /** For one cluster that has the process to itself. */
+  /**
+   * Returns an instance that limits nothing, for a process that watches a single cluster.
+   */
   public static SharedLimits none(SleepClock clock) {
     return new SharedLimits(
         new SchedulingDelay(clock),

@@ -1,6 +1,5 @@
 /**
- * When a member is polled: the interval of each source, the quiet periods in which requests are
- * fewer, and the limits that many clusters in one process share.
+ * Decides when members are polled. Contains the interval of each source, the quiet periods with fewer requests, and the limits that many clusters share in one process.
  */
 @NullMarked
 package io.etcdprobe.watch.live.polling;

@@ -7,42 +7,44 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A monotonic clock with sleeping. The watch uses one such clock for everything: normally {@link
- * #SYSTEM}, in tests one whose hours pass in milliseconds. A test's clock must track which threads
- * are awake, so threads are started and woken through the clock.
+ * A monotonic clock that threads can sleep on. The watch uses one such clock for everything, normally {@link #SYSTEM}. Tests use a clock on which hours pass in milliseconds. The test clock must track which threads are awake, so threads are started and woken through the clock.
  */
 public interface SleepClock extends NanoClock {
 
-  /** The time of day that belongs to this clock, for stamps. */
+  /**
+   * Returns the wall-clock time that goes with this clock, for timestamps.
+   */
   Instant instant();
 
-  /** The machine's clock. */
+  /**
+   * The real clock of this machine.
+   */
   SleepClock SYSTEM = new SystemClock();
 
-  /** Starts a thread that will sleep by this clock. */
+  /**
+   * Starts a thread that will sleep on this clock.
+   */
   Thread start(Thread.Builder thread, Runnable task);
 
   /**
-   * Sleeps. It may wake early: if another thread {@linkplain #wake wakes} it, or for no reason.
+   * Sleeps for up to the given time. The thread may wake up early, either spuriously or because another thread {@linkplain #wake wakes} it.
    *
-   * @param nanos how long; does not sleep if this is 0 or less
-   * @param still whether to sleep at all. It is evaluated last, so after a thread changes its
-   *     result and wakes the sleeper, the sleeper does not sleep on
-   * @throws InterruptedException if the thread is or has been interrupted
+   * @param nanos the sleep time in nanoseconds. The method returns immediately if it is 0 or less.
+   * @param still whether the thread should still sleep. It is checked just before sleeping, so a wake-up is not lost if another thread changes the result and then wakes this thread.
+   * @throws InterruptedException if the thread is interrupted before or during the sleep
    */
   void nap(long nanos, BooleanSupplier still) throws InterruptedException;
 
   /**
-   * Ends the nap of a thread that was started through this clock. Does nothing if the thread is
-   * awake.
+   * Wakes a thread that was started through this clock and is sleeping in {@code nap}. Does nothing if the thread is awake.
    */
   void wake(Thread sleeper);
 
   /**
-   * Sleeps.
+   * Sleeps for the full given time, without waking up early.
    *
-   * @param nanos how long; does not sleep if this is 0 or less
-   * @throws InterruptedException if the thread is or has been interrupted
+   * @param nanos the sleep time in nanoseconds. The method returns immediately if it is 0 or less.
+   * @throws InterruptedException if the thread is interrupted before or during the sleep
    */
   default void sleep(long nanos) throws InterruptedException {
     long due = nanoTime() + nanos;
@@ -53,7 +55,9 @@ public interface SleepClock extends NanoClock {
     } while (left > 0);
   }
 
-  /** {@code System.nanoTime}, and threads that park. */
+  /**
+   * The real clock. It reads {@code System.nanoTime} and parks threads to make them sleep.
+   */
   final class SystemClock implements SleepClock {
 
     private SystemClock() {}

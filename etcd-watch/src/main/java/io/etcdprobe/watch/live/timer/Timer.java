@@ -5,12 +5,11 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread that runs delayed tasks and wakes the others. A sleeping virtual thread wakes the
- * scheduler's thread twice: to register the sleep, and at its end. A new task wakes this thread
- * only if it is due before all others. So a deadline that is met usually wakes no thread. That
- * saves about ten wake-ups a second (see decision 0011).
+ * Runs delayed tasks and wakes other threads from one shared thread.
  *
- * <p>The thread is a daemon. It begins with the first task and ends after ten seconds without any.
+ * <p>A virtual thread that sleeps on its own wakes the JDK's scheduler thread twice, once to register the sleep and once when the sleep ends. Here, a new task wakes the timer thread only if it is due before all other tasks, so a timeout that does not expire usually wakes no thread. This saves about ten wake-ups per second (see decision 0011).
+ *
+ * <p>The timer thread is a daemon. It starts with the first task and exits after 10s without tasks.
  */
 public final class Timer {
 
@@ -31,9 +30,9 @@ public final class Timer {
   }
 
   /**
-   * Runs a task after some time. All tasks share one thread, so a task must not block.
+   * Runs a task after a delay. All tasks share one thread, so a task must not block.
    *
-   * @param nanos on the monotonic clock; at once if this is 0 or less
+   * @param nanos the delay on the monotonic clock in nanoseconds. The task runs immediately if it is 0 or less.
    * @return a handle to cancel the task
    */
   public static Future<?> after(long nanos, Runnable task) {

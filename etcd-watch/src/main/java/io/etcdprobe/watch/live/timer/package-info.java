@@ -1,6 +1,5 @@
 /**
- * The watch's clock, sleeping and delayed tasks. Tests replace the {@link
- * io.etcdprobe.watch.live.timer.SleepClock} by a scripted one.
+ * Provides the clock, sleeping and delayed tasks for the watch. Tests replace the {@link io.etcdprobe.watch.live.timer.SleepClock} with a scripted clock.
  */
 @NullMarked
 package io.etcdprobe.watch.live.timer;

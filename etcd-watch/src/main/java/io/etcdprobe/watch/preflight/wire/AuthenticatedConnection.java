@@ -21,18 +21,23 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * An authenticated TCP connection between two programs with the same token. Any thread may send,
- * one receives.
+ * An authenticated TCP connection between two processes that have the same token. Any thread may send, but only one thread may receive.
  */
 public final class AuthenticatedConnection implements AutoCloseable {
 
-  /** Longest answer in bytes. The traces of an hour at 100 datagrams a second are 12 MB. */
+  /**
+   * The maximum size of a response in bytes. The traces of one hour at 100 datagrams per second take 12 MB.
+   */
   private static final int LONGEST_ANSWER = 64 << 20;
 
-  /** Longest request in bytes, which limits a listener's memory for a caller. */
+  /**
+   * The maximum size of a request in bytes. It limits the memory that a listener uses per client.
+   */
   private static final int LONGEST_QUESTION = 16 << 10;
 
-  /** Fits into the smallest packet that an IPv6 path must carry, with all headers. */
+  /**
+   * The size of one chunk of a message. With all headers, a chunk fits in the smallest packet that an IPv6 path must carry.
+   */
   private static final int PIECE_BYTES = 1000;
 
   private static final int PIECE_MILLIS = 20_000;
@@ -62,11 +67,10 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Connects to a listener and proves the token.
+   * Connects to a listener and authenticates with the token.
    *
-   * @param timeoutMillis for the connection, and again for the proof
-   * @throws PreflightException with the reason: connection refused, no answer, not a listener of
-   *     etcd-probe, or another token
+   * @param timeoutMillis the timeout for connecting, which applies again to the authentication
+   * @throws PreflightException if the connection is refused or times out, or if the remote side is not an etcd-probe listener or has a different token
    */
   public static AuthenticatedConnection call(
       InetSocketAddress address, Token token, int timeoutMillis) throws PreflightException {
@@ -127,13 +131,13 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Accepts a connection. Sends nothing before the client has proved the token.
+   * Authenticates an accepted connection on the server side. Sends nothing until the client has proved that it has the token.
    *
-   * @param nonces those of earlier clients
-   * @param clock measures the time that the client has
-   * @param withinNanos how long the client may take to prove it
-   * @throws PreflightException if it did not
-   * @throws IOException if the connection failed
+   * @param nonces the nonces of earlier clients, used to detect replays
+   * @param clock measures the authentication timeout
+   * @param withinNanos how long the client may take to authenticate
+   * @throws PreflightException if authentication fails
+   * @throws IOException if the connection fails or times out
    */
   public static AuthenticatedConnection take(
       Socket socket, Token token, Nonces nonces, NanoClock clock, long withinNanos)
@@ -189,10 +193,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a message. A long one is sent in pieces, each after the confirmation of the one before.
-   * So no packet is large, and the message arrives even if large packets are lost.
+   * Sends a message. A long message is sent in chunks, and each chunk waits until the previous one is acknowledged. This keeps all packets small, so the message arrives even on a path that drops large packets.
    *
-   * @throws IOException if the connection failed, or a piece did not arrive in time
+   * @throws IOException if the connection fails or a chunk is not acknowledged in time
    */
   public synchronized void send(Message message) throws IOException {
     byte[] body = deflated(RecordCodec.encode(message));
@@ -231,9 +234,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
   /**
    * Receives a message.
    *
-   * @param timeoutMillis how long each read may take
-   * @throws PreflightException if the bytes are no message of the other side
-   * @throws IOException if the connection failed or ended, or nothing came in time
+   * @param timeoutMillis the timeout for each read
+   * @throws PreflightException if the bytes are not a valid message from the remote side
+   * @throws IOException if the connection fails, is closed, or times out
    */
   public Message receive(int timeoutMillis) throws IOException, PreflightException {
     socket.setSoTimeout(timeoutMillis);
@@ -249,7 +252,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
     return RecordCodec.decode(inflated(body));
   }
 
-  /** Reads a message after its length, and confirms each piece. */
+  /**
+   * Reads the part of a message that follows the length field, and acknowledges each chunk except the last.
+   */
   private byte[] pieces(int length) throws IOException {
     // The length is not authenticated yet, so memory is allocated as the bytes arrive.
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
@@ -271,10 +276,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a message and waits for its answer.
+   * Sends a request and waits for the response.
    *
-   * @throws PreflightException if the answer is another one, with the other side's reason if it
-   *     gives one
+   * @throws PreflightException if the response has an unexpected type. If the remote side refused the request, the message is its reason.
    */
   public <T extends Message> T request(Message message, Class<T> answer, int timeoutMillis)
       throws IOException, PreflightException {
@@ -282,7 +286,9 @@ public final class AuthenticatedConnection implements AutoCloseable {
     return expect(answer, timeoutMillis);
   }
 
-  /** Receives a message of one type; see {@link #request}. */
+  /**
+   * Receives a message of the given type. Fails in the same cases as {@link #request}.
+   */
   public <T extends Message> T expect(Class<T> type, int timeoutMillis)
       throws IOException, PreflightException {
     Message message = receive(timeoutMillis);
@@ -299,22 +305,30 @@ public final class AuthenticatedConnection implements AutoCloseable {
     return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
   }
 
-  /** The key of this connection, for datagrams. */
+  /**
+   * Returns the key of this connection, which also authenticates datagrams.
+   */
   Token key() {
     return key;
   }
 
-  /** The raw input, for data other than messages. */
+  /**
+   * Returns the raw input stream, for data other than messages.
+   */
   public InputStream in() {
     return in;
   }
 
-  /** The raw output, for data other than messages. */
+  /**
+   * Returns the raw output stream, for data other than messages.
+   */
   public OutputStream out() {
     return out;
   }
 
-  /** The connection itself. */
+  /**
+   * Returns the underlying socket.
+   */
   public Socket socket() {
     return socket;
   }
@@ -328,7 +342,7 @@ public final class AuthenticatedConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException ignored) {
-      // It is gone either way.
+      // The socket is no longer used, so a failure to close it does not matter.
     }
   }
 }

@@ -4,12 +4,16 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 
-/** The reason of a failed connection, for the user. */
+/**
+ * Describes a connection failure for the user.
+ */
 public final class ConnectionFailureText {
 
   private ConnectionFailureText() {}
 
-  /** The reason, without a full stop. */
+  /**
+   * Returns the reason for the failure, without a trailing period.
+   */
   public static String of(Exception failed) {
     return switch (failed) {
       case EOFException ended -> "the other side closed the connection";

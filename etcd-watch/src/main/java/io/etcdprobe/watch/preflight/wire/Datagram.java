@@ -6,30 +6,44 @@ import org.jspecify.annotations.Nullable;
 /**
  * A decoded datagram.
  *
- * @param kind its purpose
- * @param number its sequence number
- * @param value depends on the kind
- * @param cookie the other side's latest cookie, 0 before the first
- * @param size its length in bytes, without headers of UDP and IP
- * @param intact whether its payload is what was sent
+ * @param kind the purpose of the datagram
+ * @param number the sequence number
+ * @param value a number whose meaning depends on the kind
+ * @param cookie the latest cookie from the listener, or 0 before the first one
+ * @param size the length in bytes, without the UDP and IP headers
+ * @param intact whether the payload matches its checksum
  */
 public record Datagram(Kind kind, int number, int value, long cookie, int size, boolean intact) {
 
   /** The purpose of a datagram. */
   public enum Kind {
-    /** One of the stream; is answered with {@link #ANSWER} of the same size. */
+    /**
+     * A datagram of the measurement stream. The response is an {@link #ANSWER} of the same size.
+     */
     STREAM(1),
-    /** The answer to one of the stream. */
+    /**
+     * The response to a datagram of the measurement stream.
+     */
     ANSWER(2),
-    /** Of any size; is answered with {@link #FITS}. */
+    /**
+     * A datagram of any size that tests the path MTU. The response is {@link #FITS}.
+     */
     LARGE(3),
-    /** A large one arrived. Its size is the value. */
+    /**
+     * Confirms that a {@code LARGE} datagram arrived. The value field holds its size.
+     */
     FITS(4),
-    /** Requests a {@link #SAMPLE} whose size is the value. */
+    /**
+     * Requests a {@link #SAMPLE} of the size given in the value field.
+     */
     WANT(5),
-    /** Of the requested size. */
+    /**
+     * The response to {@code WANT}, with the requested size.
+     */
     SAMPLE(6),
-    /** The kernel refuses to send one so large. */
+    /**
+     * Reports that the kernel refused to send a datagram of the requested size.
+     */
     REFUSED(7);
 
     private final byte code;

@@ -8,25 +8,29 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Datagrams as bytes. Numbers are big-endian:
+ * Encodes and decodes datagrams. Numbers are big-endian, and the fields are at these byte offsets:
  *
  * <pre>
  *  0 "EPF1"         4 kind, 3 bytes of 0
  *  8 session       16 number        20 value
  * 24 cookie        32 CRC32C of the payload
  * 36 length of the whole datagram
- * 40 MAC over all before it
+ * 40 MAC of all preceding bytes
  * 56 payload
  * </pre>
  *
- * <p>Use from one thread at a time.
+ * <p>This class is not thread-safe.
  */
 public final class DatagramCodec {
 
-  /** The shortest datagram, bytes. */
+  /**
+   * The size of the header in bytes, which is also the minimum size of a datagram.
+   */
   public static final int HEADER_BYTES = 56;
 
-  /** The longest payload of UDP over IPv4, bytes. */
+  /**
+   * The maximum UDP payload over IPv4, in bytes.
+   */
   public static final int LONGEST_BYTES = 65_507;
 
   private static final int MAGIC = 0x45504631;
@@ -43,6 +47,8 @@ public final class DatagramCodec {
   private final CRC32C crc = new CRC32C();
 
   /**
+   * Creates the codec for one session.
+   *
    * @param conversation the connection that opened the session
    */
   public DatagramCodec(AuthenticatedConnection conversation, long session) {
@@ -53,16 +59,17 @@ public final class DatagramCodec {
     engine = key.engine();
     this.session = session;
     for (int i = 0; i < payload.length; i++) {
-      // Neither zeros nor a short period, as corruption often affects only some patterns.
+      // Avoid all zeros and short repeating patterns, because corruption often affects only some
+      // bit patterns.
       payload[i] = (byte) (i * 167 + (i >>> 8) * 59 + (i >>> 3));
     }
   }
 
   /**
-   * Writes a datagram.
+   * Encodes a datagram.
    *
-   * @param size its length, {@link #HEADER_BYTES} to {@link #LONGEST_BYTES}
-   * @return the bytes, to be sent before the next call
+   * @param size the length of the datagram, from {@link #HEADER_BYTES} to {@link #LONGEST_BYTES}
+   * @return the encoded bytes. The buffer is reused, so send it before the next call.
    */
   public ByteBuffer write(Datagram.Kind kind, int number, int value, long cookie, int size) {
     int content = size - HEADER_BYTES;
@@ -77,7 +84,9 @@ public final class DatagramCodec {
     return out.flip();
   }
 
-  /** The session number of a datagram, not yet authenticated; null if it has another format. */
+  /**
+   * Returns the session ID of a datagram without authenticating it, or null if the datagram has a different format.
+   */
   public static @Nullable Long session(ByteBuffer in) {
     return in.remaining() < HEADER_BYTES || in.getInt(in.position()) != MAGIC
         ? null
@@ -85,9 +94,9 @@ public final class DatagramCodec {
   }
 
   /**
-   * Reads a datagram that begins at index 0.
+   * Authenticates and decodes a datagram that starts at index 0.
    *
-   * @return null if it is not one of this session
+   * @return the datagram, or null if it is invalid or does not belong to this session
    */
   public @Nullable Datagram read(ByteBuffer in) {
     Long claimed = session(in);

@@ -5,29 +5,33 @@ import io.etcdprobe.core.preflight.PathRecord;
 import io.etcdprobe.core.preflight.Ticks;
 import java.util.List;
 
-/** The messages between two authenticated sides. */
+/**
+ * A message exchanged over an authenticated connection.
+ */
 public sealed interface Message {
 
-  /** Requests {@link Identity}. */
+  /**
+   * Requests the listener's {@link Identity}.
+   */
   record Identify() implements Message {}
 
   /**
    * Identifies a listener.
    *
-   * @param version version of the program
-   * @param hostName the host's own name
+   * @param version the listener's etcd-probe version
+   * @param hostName the name of the listener's host, as that host reports it
    */
   record Identity(String version, String hostName) implements Message {}
 
   /**
-   * Makes a listener probe another one.
+   * Asks a listener to probe another listener.
    *
-   * @param hosts names or addresses of the other one, all of them probed in one schedule
-   * @param ports the ports to try; the first one is the peer port
-   * @param durationNanos how long datagrams and messages are sent
-   * @param datagramNanos time between two datagrams
-   * @param heartbeatNanos time between two small messages
-   * @param bulkNanos how long bulk data is sent each way; 0 for none
+   * @param hosts the names or addresses of the target. All are probed on one schedule.
+   * @param ports the ports to try. The first one is the peer port.
+   * @param durationNanos how long datagrams and TCP messages are sent
+   * @param datagramNanos the time between two datagrams
+   * @param heartbeatNanos the time between two simulated heartbeats
+   * @param bulkNanos how long bulk data is sent in each direction, or 0 to skip it
    */
   record Probe(
       List<String> hosts,
@@ -38,44 +42,52 @@ public sealed interface Message {
       long bulkNanos)
       implements Message {}
 
-  /** The prober's current step, sent once a second. */
+  /**
+   * The prober's current step, sent once per second.
+   */
   record Step(String text) implements Message {}
 
-  /** A prober's records, one for each address. */
+  /**
+   * The results of a probe, with one record for each target address.
+   */
   record Records(List<PathRecord> paths) implements Message {}
 
-  /** A request was refused. */
+  /**
+   * The response to a refused request, with the reason.
+   */
   record Refused(String reason) implements Message {}
 
   /**
-   * Requests a session that answers datagrams until {@link EndSession}.
+   * Requests a session that responds to datagrams until {@link EndSession} is sent.
    *
-   * @param datagrams how many
-   * @param nanos how long they are sent, at most
+   * @param datagrams the number of datagrams that will be sent
+   * @param nanos the maximum time for which they are sent, in nanoseconds
    */
   record OpenSession(int datagrams, long nanos) implements Message {}
 
   /**
-   * Datagrams are expected now.
+   * Confirms that the session is ready to receive datagrams.
    *
-   * @param session they must carry this number
-   * @param mtu of the interface with the address that was called
+   * @param session the session ID that the datagrams must carry
+   * @param mtu the MTU of the listener's interface that received the connection, in bytes
    */
   record SessionOpened(long session, int mtu) implements Message {}
 
-  /** Requests {@link SessionRecord} and ends the session. */
+  /**
+   * Ends the session and requests its {@link SessionRecord}.
+   */
   record EndSession() implements Message {}
 
   /**
-   * The received datagrams. Ticks are nanoseconds since the session began, 0 for never.
+   * The listener's record of the datagrams that it received. Ticks are nanoseconds since the session started, and 0 means never.
    *
-   * @param startEpochNanos when the session began, by this side's time of day
+   * @param startEpochNanos the start of the session on the listener's wall clock, in nanoseconds since 1970
    * @param taken when each datagram arrived
-   * @param answered when each answer was sent
-   * @param duplicates arrivals beyond the first
-   * @param reordered arrivals after one with a higher number
-   * @param corrupted arrivals with another content than was sent
-   * @param host this host's load during the session
+   * @param answered when each response was sent
+   * @param duplicates the number of extra copies that arrived
+   * @param reordered the number of datagrams that arrived after one with a higher sequence number
+   * @param corrupted the number of datagrams that arrived with a corrupted payload
+   * @param host the load of the listener's host during the session
    */
   record SessionRecord(
       long startEpochNanos,
@@ -87,29 +99,35 @@ public sealed interface Message {
       HostLoad host)
       implements Message {}
 
-  /** Requests answers to raw messages on this connection until it is closed. */
+  /**
+   * Asks the listener to respond to raw test messages on this connection until it is closed.
+   */
   record Echo() implements Message {}
 
-  /** Announces raw bulk data on this connection. */
+  /**
+   * Tells the listener that raw bulk data will follow on this connection.
+   */
   record ReceiveBulk() implements Message {}
 
   /**
-   * The received bulk data.
+   * The result of receiving bulk data.
    *
-   * @param bytes how many bytes
-   * @param nanos from the first to the last
-   * @param intact whether the checksum is right
+   * @param bytes the number of bytes received
+   * @param nanos the time from the first block to the last, in nanoseconds
+   * @param intact whether the checksum matched
    */
   record BulkReceived(long bytes, long nanos, boolean intact) implements Message {}
 
   /**
-   * Requests raw bulk data on this connection.
+   * Asks the listener to send raw bulk data on this connection.
    *
-   * @param bytes most bytes
-   * @param nanos longest time
+   * @param bytes the maximum number of bytes to send
+   * @param nanos the maximum time to send, in nanoseconds
    */
   record SendBulk(long bytes, long nanos) implements Message {}
 
-  /** The other side can go on. */
+  /**
+   * Tells the client that the listener is ready for raw data.
+   */
   record Ready() implements Message {}
 }

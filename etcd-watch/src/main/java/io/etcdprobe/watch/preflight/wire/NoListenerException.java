@@ -2,7 +2,9 @@ package io.etcdprobe.watch.preflight.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** The host answers, but has no listener with this token. */
+/**
+ * Thrown when a host responds but runs no listener with this token.
+ */
 public final class NoListenerException extends PreflightException {
 
   private static final long serialVersionUID = 1L;

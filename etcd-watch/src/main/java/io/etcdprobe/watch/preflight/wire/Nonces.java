@@ -5,24 +5,21 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /**
- * The nonces of the last authenticated clients, against replays. Others are not kept, so they can
- * neither fill the memory nor displace these. Any thread may use it.
+ * Remembers the nonces of recently authenticated clients to detect replays. Nonces of unauthenticated clients are not stored, so they can neither fill memory nor evict valid entries. This class is thread-safe.
  *
- * <p>A replayed nonce gets no answer, so the listener stays hidden. After 20,000 further clients a
- * nonce is dropped, and its replay gets the server's nonce with its MAC, but no further: the
- * server's nonce is always new.
+ * <p>A replayed nonce gets no response, so the listener stays hidden. A nonce is evicted after 20,000 more clients. A replay of an evicted nonce gets the server's nonce and MAC, but cannot complete the handshake, because the server's nonce is always new.
  */
 public final class Nonces {
 
-  /** They take some 2 MB. */
+  /**
+   * The maximum number of stored nonces. They take about 2 MB.
+   */
   private static final int MOST = 20_000;
 
   private final SequencedSet<ByteBuffer> seen = new LinkedHashSet<>();
 
   /**
-   * Adds a nonce.
-   *
-   * @return whether it is new
+   * Adds a nonce and returns whether it is new.
    */
   synchronized boolean fresh(byte[] nonce) {
     boolean fresh = seen.add(ByteBuffer.wrap(nonce.clone()));

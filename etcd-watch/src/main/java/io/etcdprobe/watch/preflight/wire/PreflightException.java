@@ -2,7 +2,9 @@ package io.etcdprobe.watch.preflight.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** The preflight cannot go on. The message is a part of a line for the user. */
+/**
+ * Thrown when a preflight step fails. The message is shown to the user as part of a longer line.
+ */
 public class PreflightException extends Exception {
 
   private static final long serialVersionUID = 1L;

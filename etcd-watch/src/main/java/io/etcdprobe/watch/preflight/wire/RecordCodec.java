@@ -18,9 +18,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Messages as bytes: the number of the message's type, then its components in their order. Numbers
- * are big-endian, lengths are ints. Components are ints, longs, doubles, booleans, strings (UTF-8),
- * enums (their names), ticks (their differences, which pack well), records, and lists of these.
+ * Encodes and decodes messages. A message is written as its type number, followed by its record components in order. Numbers are big-endian, and lengths are ints.
+ *
+ * <p>Components can be ints, longs, doubles, booleans, strings (in UTF-8), enums (by name), ticks (as deltas, which compress well), records, and lists of these.
  */
 final class RecordCodec {
 
@@ -43,7 +43,9 @@ final class RecordCodec {
   }
 
   /**
-   * @throws PreflightException if the bytes are no message
+   * Decodes a message.
+   *
+   * @throws PreflightException if the bytes are not a valid message
    */
   static Message decode(byte[] bytes) throws PreflightException {
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -169,7 +171,9 @@ final class RecordCodec {
     return ((ParameterizedType) list).getActualTypeArguments()[0];
   }
 
-  /** A length that the bytes left can fulfil. */
+  /**
+   * Reads a length field and checks that enough bytes remain for that many elements.
+   */
   private static int length(ByteBuffer in, int elementBytes) throws PreflightException {
     int length = in.getInt();
     if (length < 0 || length > in.remaining() / elementBytes) {

@@ -12,7 +12,9 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The shared secret of all members. It is never sent. */
+/**
+ * The secret that all members share. It is never sent over the network.
+ */
 public final class Token {
 
   /** Length of a MAC in bytes. */
@@ -29,9 +31,9 @@ public final class Token {
   }
 
   /**
-   * Makes a token of a secret.
+   * Creates a token from a secret.
    *
-   * @throws PreflightException if it is too short to be one
+   * @throws PreflightException if the secret is shorter than 16 characters
    */
   public static Token of(String secret) throws PreflightException {
     String stripped = secret.strip();
@@ -45,9 +47,9 @@ public final class Token {
   }
 
   /**
-   * Reads a token from a file. White space around it does not count.
+   * Reads a token from a file, ignoring leading and trailing whitespace.
    *
-   * @throws PreflightException with a line for the user
+   * @throws PreflightException with a message for the user if the file is unreadable or the token is too short or too long
    */
   public static Token read(Path file) throws PreflightException {
     try (InputStream in = Files.newInputStream(file)) {
@@ -69,21 +71,25 @@ public final class Token {
     }
   }
 
-  /** The key of one connection. */
+  /**
+   * Derives the key for one connection from the nonces of both sides.
+   */
   Token derive(byte[] clientNonce, byte[] serverNonce) {
     return new Token(full("key", clientNonce, serverNonce));
   }
 
   /**
-   * The MAC of some data.
+   * Computes the MAC of the given data.
    *
-   * @param word the MAC's purpose
+   * @param word a label for the purpose of the MAC
    */
   byte[] mac(String word, byte[]... parts) {
     return Arrays.copyOf(full(word, parts), MAC_BYTES);
   }
 
-  /** Whether a MAC is right. Takes as long for a wrong one as for a right one. */
+  /**
+   * Returns whether a MAC is valid. The comparison takes constant time.
+   */
   boolean proves(byte[] mac, String word, byte[]... parts) {
     return MessageDigest.isEqual(mac, mac(word, parts));
   }
@@ -97,7 +103,9 @@ public final class Token {
     return mac.doFinal();
   }
 
-  /** A new engine with this key, for one thread. */
+  /**
+   * Returns a new {@code Mac} that is initialized with this key. Only one thread may use it.
+   */
   Mac engine() {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);

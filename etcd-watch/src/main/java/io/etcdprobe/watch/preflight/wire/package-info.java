@@ -1,7 +1,7 @@
 /**
- * The protocol between preflight's listeners and probers.
+ * Implements the protocol between preflight listeners and probers.
  *
- * <p>Each side proves the token before the other one sends any data. The client begins:
+ * <p>Each side proves that it has the token before the other side sends any data. The client starts the handshake:
  *
  * <pre>
  * client   "etcdprb1"  nonce of 16 bytes   MAC of both
@@ -9,12 +9,9 @@
  * client   MAC of both nonces
  * </pre>
  *
- * <p>A MAC is the first 16 bytes of HMAC-SHA-256 with the token as its key, over a word for its
- * purpose, and then the data. A server does not answer a client with a wrong first MAC or a
- * repeated nonce. From both nonces comes a key for this connection. {@link
- * io.etcdprobe.watch.preflight.wire.Message}s follow, each with its length and a MAC over its
- * direction, its number and its bytes. Datagrams carry a MAC with the key of the connection of
- * their session. Bulk data carries only a checksum.
+ * <p>A MAC is the first 16 bytes of an HMAC-SHA-256 with the token as the key. Its input is a label for the purpose, followed by the data. The server does not respond if the client's first MAC is wrong or its nonce was used before.
+ *
+ * <p>Both sides then derive a connection key from the two nonces and exchange {@link io.etcdprobe.watch.preflight.wire.Message}s. Each message carries its length and a MAC of its direction, sequence number and bytes. Datagrams carry a MAC with the key of the connection that opened their session. Bulk data carries only a checksum.
  */
 @NullMarked
 package io.etcdprobe.watch.preflight.wire;

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which files are accepted, and what is said of the others. */
+/**
+ * Tests which credential files are accepted, and the error messages for invalid files.
+ */
 @Timeout(120)
 class AccessIT {
 
@@ -73,17 +75,17 @@ class AccessIT {
     "rsa.crt, rsa.key",
     "rsa.crt, rsa-pkcs1.key"
   })
-  void shouldTakeAKeyInEveryUsualForm(String certificate, String key) throws Exception {
+  void acceptsAllCommonKeyFormats(String certificate, String key) throws Exception {
     assertThat(Credentials.of(withKey(certificate, key))).isNotNull();
   }
 
   @Test
-  void shouldTakeNoFilesAtAll() throws Exception {
+  void acceptsSettingsWithoutFiles() throws Exception {
     assertThat(Credentials.of(Access.PLAIN)).isNotNull();
   }
 
   @Test
-  void shouldTakeABundleWithTextAroundItsCertificates() throws Exception {
+  void acceptsCaBundleWithTextBetweenCertificates() throws Exception {
     Path bundle = directory.resolve("bundle.crt");
     String one = Files.readString(pki.caFile());
     Files.writeString(bundle, "# first - of two\n" + one + "and\r\n" + one.replace("\n", "\r\n"));
@@ -103,18 +105,18 @@ class AccessIT {
     "ec.crt, missing.key, does not exist",
     "missing.crt, ec.key, does not exist"
   })
-  void shouldTellWhatIsWrongWithKeyOrCertificate(String certificate, String key, String reason) {
+  void explainsInvalidKeyOrCertificate(String certificate, String key, String reason) {
     assertFault(withKey(certificate, key), reason);
   }
 
   @Test
-  void shouldTellThatTheKeyIsAnotherPairs() throws Exception {
+  void rejectsKeyOfAnotherCertificate() throws Exception {
     pki.issue("other", "DNS:probe");
     assertFault(withKey("ec.crt", "other.key"), "does not match the certificate");
   }
 
   @Test
-  void shouldTellACertificateOutOfDate() throws Exception {
+  void rejectsExpiredCertificate() throws Exception {
     pki.issue("old", "DNS:probe", "EC", "-days", "-1");
     assertFault(withKey("old.crt", "old.key"), "expired at ");
   }
@@ -129,7 +131,7 @@ class AccessIT {
         "-----BEGIN CERTIFICATE-----\nA\n-----END CERTIFICATE-----\n",
         "-----BEGIN PUBLIC KEY-----\nAAAA\n-----END PUBLIC KEY-----\n"
       })
-  void shouldTellWhatIsNoCertificate(String text) throws IOException {
+  void namesTheFileThatContainsNoValidCertificate(String text) throws IOException {
     Path file = Files.writeString(directory.resolve("garbage.crt"), text);
     assertFault(access(file, ec.certificate(), ec.key()), "the CA file " + file + " ");
     assertFault(access(pki.caFile(), file, rsa.key()), "the certificate file " + file + " ");
@@ -137,7 +139,7 @@ class AccessIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"AAAA", "MAA=", "A"})
-  void shouldTellADamagedKey(String content) throws IOException {
+  void rejectsDamagedKey(String content) throws IOException {
     for (String label : new String[] {"PRIVATE KEY", "EC PRIVATE KEY", "RSA PRIVATE KEY"}) {
       Path file = directory.resolve("damaged.key");
       Files.writeString(
@@ -147,12 +149,12 @@ class AccessIT {
   }
 
   @Test
-  void shouldTellADirectoryInPlaceOfAFile() {
+  void rejectsDirectoryAsCaFile() {
     assertFault(new Access(directory, null, null, null, null, null), "cannot be read");
   }
 
   @Test
-  void shouldTellWhatIsMissingOfAPair() {
+  void requiresCertificateWithKeyAndUserWithPassword() {
     assertFault(new Access(null, ec.certificate(), null, null, null, null), "needs its key file");
     assertFault(new Access(null, null, ec.key(), null, null, null), "needs its certificate file");
     assertFault(new Access(null, null, null, null, "u", null), "the user u needs a password");
@@ -160,7 +162,7 @@ class AccessIT {
   }
 
   @Test
-  void shouldNotShowThePassword() {
+  void omitsPasswordFromToString() {
     assertThat(new Access(null, null, null, null, "u", "secret").toString())
         .contains("user=u")
         .doesNotContain("secret");

@@ -21,7 +21,7 @@ class ClientUrlTest {
     "http://[::ffff:10.0.0.1]:1, ::ffff:10.0.0.1, 1, [::ffff:10.0.0.1]:1",
     "http://etcd.example., etcd.example., 80, etcd.example.:80"
   })
-  void readsHostAndPortOfNamesAndOfAddresses(String url, String host, int port, String authority) {
+  void parsesHostAndPortFromNamesAndIpAddresses(String url, String host, int port, String authority) {
     ClientUrl read = ClientUrl.of(url);
 
     assertThat(read.host()).isEqualTo(host);
@@ -62,7 +62,7 @@ class ClientUrlTest {
         "http://10.0.0.1:2379/etcd | more than a host and a port",
         "http://10.0.0.1:2379?a=b | more than a host and a port"
       })
-  void saysWhyNobodyCanBeAskedThere(String url, String why) {
+  void explainsWhyAUrlIsUnusable(String url, String why) {
     assertThat(ClientUrl.unusable(url)).contains(why);
     assertThatThrownBy(() -> ClientUrl.of(url))
         .isInstanceOf(IllegalArgumentException.class)
@@ -72,13 +72,13 @@ class ClientUrlTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"http://0.0.0.0:2379", "http://[::]:2379", "https://[0:0:0:0:0:0:0:0]:2379"})
-  void anAdvertisedAddressThatStandsForEveryOneLeadsNowhere(String url) {
+  void reportsAdvertisedWildcardAddressAsUnusable(String url) {
     assertThat(ClientUrl.unusable(url)).contains("is a wildcard address");
     assertThat(ClientUrl.of(url).port()).isEqualTo(2379);
   }
 
   @Test
-  void aPasswordIsNotRepeated() {
+  void omitsPasswordFromErrorMessage() {
     assertThatThrownBy(() -> ClientUrl.of("http://root:secret@10.0.0.1:2379"))
         .hasMessageContaining("//...@10.0.0.1")
         .hasMessageNotContaining("secret");

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are rotated while a process uses them, in right and wrong ways. */
+/**
+ * Tests correct and incorrect rotation of credential files while they are in use.
+ */
 @Timeout(120)
 class CredentialsIT {
 
@@ -34,7 +36,9 @@ class CredentialsIT {
 
   private Access access;
 
-  /** This clock wraps while a test runs, as a clock may. */
+  /**
+   * A nanosecond clock that overflows during the test, which a real one may also do.
+   */
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - Credentials.CHECK_NANOS);
 
   private Instant dayTime = Instant.now();
@@ -75,7 +79,7 @@ class CredentialsIT {
   }
 
   /**
-   * A fault that is found once may be a half-written file. A fault that is found twice is reported.
+   * Asserts that a problem is reported only after the second check, because the first may see a half-written file.
    */
   private void expectNotice(Credentials credentials, String said) {
     refresh(credentials);
@@ -91,7 +95,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldStayWhatItIsWhileItsFilesDo() throws Exception {
+  void keepsIdentityWhileFileContentIsUnchanged() throws Exception {
     Credentials credentials = read();
     Identity before = credentials.identity();
     copy(first.certificate(), "tls.crt");
@@ -102,7 +106,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldNotLookMoreOftenThanEveryFewSeconds() throws Exception {
+  void rereadsFilesOnlyAfterTheCheckInterval() throws Exception {
     Credentials credentials = read();
     Identity before = credentials.identity();
     copy(second.certificate(), "tls.crt");
@@ -116,7 +120,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldKeepWhatItHasUntilCertificateAndKeyFit() throws Exception {
+  void keepsOldIdentityUntilNewCertificateAndKeyMatch() throws Exception {
     Credentials credentials = read();
     Identity before = credentials.identity();
     copy(second.certificate(), "tls.crt");
@@ -128,7 +132,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldKeepWhatItHasWhereAFileIsGarbageOrGone() throws Exception {
+  void keepsOldIdentityWhenAFileIsInvalidOrMissing() throws Exception {
     Credentials credentials = read();
     Identity before = credentials.identity();
     for (String file : new String[] {"ca.crt", "tls.crt", "tls.key"}) {
@@ -145,9 +149,11 @@ class CredentialsIT {
     assertThat(credentials.identity()).isSameAs(before);
   }
 
-  /** As at boot, before a volume is mounted or the clock is set. */
+  /**
+   * Files can be unusable at boot, before a volume is mounted or the clock is set.
+   */
   @Test
-  void shouldWaitForFilesThatAreNotThereYet() throws Exception {
+  void waitsForFilesThatDoNotExistYet() throws Exception {
     Path key = used.resolve("tls.key");
     Files.delete(key);
     assertThatThrownBy(this::read).hasMessageContaining("tls.key does not exist");
@@ -177,7 +183,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldFollowTheLinksThatKubernetesTurns() throws Exception {
+  void detectsKubernetesSecretRotationThroughSymlinks() throws Exception {
     Path old = Files.createDirectory(used.resolve("..2026_1"));
     Path now = Files.createDirectory(used.resolve("..2026_2"));
     for (String file : new String[] {"ca.crt", "tls.crt", "tls.key"}) {
@@ -197,7 +203,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldTellThatItsCertificateHasExpired() throws Exception {
+  void reportsExpiredClientCertificate() throws Exception {
     Instant end = dayTime.plusSeconds(3);
     Pki.Pair brief = pki.issueUntil("brief", end);
     copy(brief.certificate(), "tls.crt");
@@ -221,7 +227,7 @@ class CredentialsIT {
   }
 
   @Test
-  void shouldReadAPipeOnce() throws Exception {
+  void readsPasswordFromPipeOnlyOnce() throws Exception {
     Path pipe = used.resolve("pipe");
     Programs.run(new ProcessBuilder("mkfifo", pipe.toString()));
     Thread writer = Thread.ofVirtual().start(() -> write(pipe, "secret"));

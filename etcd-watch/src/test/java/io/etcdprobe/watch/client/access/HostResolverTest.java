@@ -24,7 +24,7 @@ class HostResolverTest {
   private static final InetAddress TWO = InetAddress.ofLiteral("2001:db8::2");
 
   @Test
-  void theAddressThatAnsweredLastComesFirst() throws Exception {
+  void returnsLastConnectedAddressFirst() throws Exception {
     HostResolver host =
         new HostResolver(ClientUrl.of("http://etcd_2:2379"), name -> List.of(ONE, TWO));
     assertThat(host.addresses(LONG)).containsExactly(ONE, TWO);
@@ -35,7 +35,7 @@ class HostResolverTest {
   }
 
   @Test
-  void anAddressThatTheNameLostIsForgotten() throws Exception {
+  void dropsAddressThatTheNameNoLongerResolvesTo() throws Exception {
     HostResolver host = new HostResolver(ClientUrl.of("http://etcd_2:2379"), name -> List.of(ONE));
     host.answered(TWO);
 
@@ -43,7 +43,7 @@ class HostResolverTest {
   }
 
   @Test
-  void anAddressIsNotAskedFor() throws Exception {
+  void skipsLookupForIpAddress() throws Exception {
     HostResolver host =
         new HostResolver(
             ClientUrl.of("http://[2001:db8::2]:2379"),
@@ -55,7 +55,7 @@ class HostResolverTest {
   }
 
   @Test
-  void whereNoAddressTakesAConnectionOneThatRefusesIsTold() throws Exception {
+  void reportsConnectionRefusedWhenOneAddressRefusesAndTheOtherIsUnreachable() throws Exception {
     int port;
     try (RawServer gone = new RawServer(RawServer::linger)) {
       port = gone.http().getPort();

@@ -9,14 +9,18 @@ import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The parts of an outcome that tests look at. */
+/**
+ * Provides assertions on request results and other helpers for gRPC tests.
+ */
 final class Asked {
 
-  // Held here, since java.util.logging forgets levels of loggers without references.
+  // Keep references, because java.util.logging forgets the level of an unreferenced logger.
   private static final Logger GRPC = Logger.getLogger("io.grpc");
   private static final Logger NETTY = Logger.getLogger("io.netty");
 
-  /** The timeout of questions that are answered. */
+  /**
+   * A generous timeout for requests that are expected to get a response.
+   */
   static final Duration PATIENT = Duration.ofSeconds(10);
 
   private Asked() {}

@@ -41,7 +41,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Watches the keys of a real member, at last with authentication on. */
+/**
+ * Tests watching the keys of a real member. The last ordered test enables authentication.
+ */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
@@ -86,7 +88,9 @@ class KeyWatchIT {
     return KeyWatch.Request.forTop(prefix, false);
   }
 
-  /** Starts a watch, and returns once the member has it. */
+  /**
+   * Starts a watch and returns once the member has registered it.
+   */
   private static CompletableFuture<ReadResult<KeyActivity>> started(
       KeyWatch watch, KeyWatch.Request request) throws Exception {
     await("the member has dropped the watch of the test before").until(() -> !isWatched());
@@ -103,7 +107,9 @@ class KeyWatchIT {
     return result;
   }
 
-  /** Runs a watch until enough was written, and writes until it ends. */
+  /**
+   * Writes keys during a watch until the watch stops itself or all rounds are done, and returns the counts.
+   */
   private static KeyActivity watched(KeyWatch watch, String prefix, int rounds) throws Exception {
     CompletableFuture<ReadResult<KeyActivity>> result = started(watch, keys(prefix));
     for (int i = 0; i < rounds && !result.isDone(); i++) {
@@ -130,7 +136,7 @@ class KeyWatchIT {
 
   @Test
   @Order(1)
-  void shouldNameTheKeyThatFloods() throws Exception {
+  void namesTheKeyWithMostWrittenBytes() throws Exception {
     KeyActivity activity = watched(watch(null, KeyWatch.BYTES), "/registry/", 45);
 
     assertThat(activity.text(true).orElseThrow())
@@ -145,7 +151,7 @@ class KeyWatchIT {
 
   @Test
   @Order(2)
-  void shouldEndEarlyIfTheMemberSendsTooMuch() throws Exception {
+  void stopsEarlyWhenByteLimitIsExceeded() throws Exception {
     KeyActivity activity = watched(watch(null, new KeyWatch.Limit(1_000_000, 0)), "", 1000);
 
     double bytes = activity.bytesPerSecond() * activity.watchedNanos() / 1e9;
@@ -154,7 +160,7 @@ class KeyWatchIT {
 
   @Test
   @Order(2)
-  void receivesNoDeletionsForFindings() throws Exception {
+  void findingsWatchReceivesNoDeleteEvents() throws Exception {
     etcd.put("old", new byte[1]);
     KeyWatch watch = watch(null, new KeyWatch.Limit(1000, 0));
     CompletableFuture<ReadResult<KeyActivity>> result =
@@ -170,7 +176,7 @@ class KeyWatchIT {
 
   @Test
   @Order(2)
-  void reportsAMessageThatIsTooLargeAndKeepsEarlierCounts() throws Exception {
+  void reportsOversizedMessageAndKeepsEarlierCounts() throws Exception {
     KeyWatch watch = watch(null, KeyWatch.BYTES);
     CompletableFuture<ReadResult<KeyActivity>> result =
         started(watch, new KeyWatch.Request("", false, true, 10_000));
@@ -185,7 +191,7 @@ class KeyWatchIT {
   }
 
   @Test
-  void setsNoOptionThatEtcdctlWatchLacks() {
+  void sendsTheSameRequestAsEtcdctlWatch() {
     assertThat(KeyWatch.request(keys("a")).getCreateRequest())
         .isEqualTo(
             WatchCreateRequest.newBuilder()
@@ -196,7 +202,7 @@ class KeyWatchIT {
 
   @Test
   @Order(3)
-  void shouldCountNothingOnAQuietMember() throws Exception {
+  void countsNothingOnIdleMember() throws Exception {
     KeyActivity activity = answer(watch(null, KeyWatch.BYTES).run(keys(""), 200_000_000));
 
     assertThat(activity.groups()).isEmpty();
@@ -205,7 +211,7 @@ class KeyWatchIT {
 
   @Test
   @Order(4)
-  void shouldSayInOneLineWhyItCannotWatch() throws Exception {
+  void reportsConnectionRefusedInOneLine() throws Exception {
     URI nobody = URI.create("http://127.0.0.1:" + FreePorts.some(1).getFirst());
 
     KeyWatch watch =
@@ -216,7 +222,7 @@ class KeyWatchIT {
 
   @Test
   @Order(5)
-  void shouldReadOnlyWithTheRight() throws Exception {
+  void requiresReadPermissionOnWatchedKeys() throws Exception {
     etcd.ctl("user", "add", "root:rootpw");
     etcd.ctl("role", "add", "reader");
     etcd.ctl("role", "grant-permission", "--prefix=true", "reader", "read", "/registry/");
@@ -234,7 +240,7 @@ class KeyWatchIT {
   }
 
   @Test
-  void shouldKeepItsLimitsOverRepeatedWatches() {
+  void spacesRepeatedWatchesToStayWithinRateLimits() {
     long second = 1_000_000_000L;
 
     assertThat(KeyWatch.leastPeriodNanos(new KeyActivity(second, 20, 0, 20e6, 0, List.of())))

@@ -28,10 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Connects and fails, again and again, over gRPC and HTTP. Nobody listens, or the connection is
- * reset once accepted, or TLS is refused, or no byte is ever sent. At the end, threads, descriptors
- * and heap must be what they were after the first few hundred cycles. {@code -Dleak.cycles=10000}
- * makes it long.
+ * Checks that repeated gRPC and HTTP connection failures leak nothing. The failures are a closed port, a connection reset, a rejected TLS handshake and a server that never responds. At the end, threads, file descriptors and heap must be at the same level as after the first few hundred cycles. Use {@code -Dleak.cycles=10000} for a longer run.
  */
 @Timeout(600)
 class LeakIT {
@@ -41,10 +38,12 @@ class LeakIT {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
   private static final Duration IMPATIENT = Duration.ofMillis(4);
 
-  // Alert, fatal, handshake_failure (RFC 8446, 6).
+  // A fatal TLS alert of type handshake_failure (RFC 8446, section 6).
   private static final byte[] REFUSAL = HexFormat.of().parseHex("15030300020228");
 
-  /** What the process holds, without garbage. */
+  /**
+   * Holds the resource usage of the process after garbage collection.
+   */
   private record Held(int threads, long descriptors, long heapBytes) {
 
     static Held now() throws IOException {
@@ -68,7 +67,9 @@ class LeakIT {
     }
   }
 
-  /** A listener that does the same to every connection. */
+  /**
+   * A TCP server that handles every connection in the same way.
+   */
   private static final class Listener implements AutoCloseable {
 
     private interface Treatment {
@@ -126,7 +127,7 @@ class LeakIT {
   }
 
   @Test
-  void shouldLeakNothingHoweverOftenItFails() throws Exception {
+  void leaksNoResourcesAfterRepeatedConnectionFailures() throws Exception {
     Asked.silenceLoggers();
     URI nobody = URI.create("http://127.0.0.1:" + FreePorts.one());
     try (Listener resetting = new Listener(Listener::reset);
@@ -158,7 +159,9 @@ class LeakIT {
     return held.get();
   }
 
-  /** Asks each member over both protocols in a thread of its own, {@code cycles} times in all. */
+  /**
+   * Sends failing gRPC and HTTP requests to each member from its own thread, for {@code cycles} cycles in total.
+   */
   private static void fail(List<MemberSource> members, int cycles) throws InterruptedException {
     AtomicLong answered = new AtomicLong();
     List<Thread> threads = new ArrayList<>();

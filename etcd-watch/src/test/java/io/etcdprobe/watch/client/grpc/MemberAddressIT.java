@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A real member with TLS that listens on an IPv6 address only, asked at the address and by names.
+ * Tests connecting by IP address and by host name to a real TLS member that listens only on IPv6.
  */
 @Timeout(180)
 @EnabledIf(value = "hasIpv6", disabledReason = "needs IPv6 on loopback")
@@ -124,24 +124,24 @@ class MemberAddressIT {
   }
 
   @Test
-  void anAddressInBracketsIsAskedAndIsInTheCertificate() throws Exception {
+  void connectsToIpv6AddressListedInCertificate() throws Exception {
     assertAnswers("[::1]", null, NOBODY);
     assertAnswers("[0:0:0:0:0:0:0:1]", null, NOBODY);
   }
 
   @ParameterizedTest
   @CsvSource({"etcd_2,", "etcd-2.example,", "other_name,::1", "other_name,etcd_2"})
-  void aNameIsAskedAtItsSecondAddressWhereNobodyListensAtTheFirst(
+  void triesNextAddressWhenFirstRefusesConnection(
       String host, @Nullable String serverName) throws Exception {
     assertAnswers(host, serverName, name -> List.of(IPV4, IPV6));
     assertAnswers(host, serverName, name -> List.of(IPV6, IPV4));
   }
 
   @Test
-  void aNameIsAskedAtItsSecondAddressWhereTheFirstIsSilent() throws Exception {
+  void triesNextAddressWhenFirstTimesOut() throws Exception {
     List<Socket> queue = new ArrayList<>();
     Duration timeout = Duration.ofSeconds(4);
-    // A listener whose queue is full drops further connections, as a firewall does.
+    // A listener with a full backlog drops new connections, as a firewall does.
     try (ServerSocket full = new ServerSocket(port, 1, IPV4);
         MemberGrpc grpc = grpc("etcd_2", null, name -> List.of(IPV4, IPV6), timeout);
         MemberHttp http = http("etcd_2", null, name -> List.of(IPV4, IPV6), timeout)) {
@@ -168,7 +168,7 @@ class MemberAddressIT {
   }
 
   @Test
-  void aCertificateForAnotherNameWithAnUnderscoreIsRefused() throws Exception {
+  void rejectsCertificateThatDoesNotMatchHostWithUnderscore() throws Exception {
     NameService names = name -> List.of(IPV6);
     try (MemberGrpc grpc = grpc("etcd_3", null, names, Asked.PATIENT);
         MemberHttp http = http("etcd_3", null, names, Asked.PATIENT)) {
@@ -181,7 +181,7 @@ class MemberAddressIT {
   }
 
   @Test
-  void aNameWithAnUnderscoreThatHasNoAddressIsNamed() throws Exception {
+  void reportsUnresolvableHostWithUnderscore() throws Exception {
     try (MemberGrpc grpc = grpc("etcd_2", null, NOBODY, Asked.PATIENT);
         MemberHttp http = http("etcd_2", null, NOBODY, Asked.PATIENT)) {
       assertThat(error(grpc.status(), Kind.UNRESOLVABLE).text()).contains("cannot resolve etcd_2");

@@ -44,7 +44,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real members, and servers that are not etcd, asked without TLS and without a user. */
+/**
+ * Tests gRPC requests without TLS or authentication, against real members and servers that are not etcd.
+ */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
@@ -90,7 +92,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldReadALivingMember() throws Exception {
+  void readsKeysStatusAlarmsAndMembersFromHealthyMember() throws Exception {
     try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
       long revision = answer(member.emptyWrite("/etcd-probe/canary"));
       etcd.put("another", new byte[1]);
@@ -133,7 +135,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void namesTheCorruptAlarm(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
+  void reportsCorruptAlarmByName(@TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdMember corrupt = EtcdMember.launch(build, data);
         MemberGrpc member = member(corrupt.endpoint(), Asked.PATIENT)) {
       awaitLeader(corrupt);
@@ -145,7 +147,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldKeepOneConnectionForAllCalls() throws Exception {
+  void reusesOneConnectionForAllCalls() throws Exception {
     try (Relay relay = new Relay(etcd.endpoint());
         MemberGrpc member = member(relay.endpoint(), Asked.PATIENT)) {
       for (int i = 0; i < 10; i++) {
@@ -159,7 +161,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellAFullDatabase(@TempDir(factory = MemoryDirectory.class) Path data)
+  void reportsFullDatabase(@TempDir(factory = MemoryDirectory.class) Path data)
       throws Exception {
     try (EtcdMember small = EtcdMember.launch(build, data, "--quota-backend-bytes=65536");
         MemberGrpc member = member(small.endpoint(), Asked.PATIENT)) {
@@ -176,7 +178,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellThatNobodyListens() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
       ReadResult<?> refused = member.status();
       assertThat(error(refused, Kind.REFUSED).text()).contains("connection refused");
@@ -185,7 +187,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellThatThisMachineHasNoRoute() throws Exception {
+  void reportsUnreachableNetwork() throws Exception {
     try (MemberGrpc member = member(URI.create("http://224.0.0.1:2379"), Asked.PATIENT)) {
       assertThat(error(member.status(), Kind.NO_ROUTE).text()).contains("network is unreachable");
     }
@@ -196,7 +198,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellANameWithoutAddress() throws Exception {
+  void reportsUnresolvableHost() throws Exception {
     try (MemberGrpc member = member(URI.create("http://no-such-host.invalid:1"), Asked.PATIENT)) {
       error(member.status(), Kind.UNRESOLVABLE);
       error(member.emptyWrite("a"), Kind.UNRESOLVABLE);
@@ -205,7 +207,7 @@ class MemberGrpcIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"http", "https"})
-  void shouldGiveUpOnAServerThatAcceptsAndNeverAnswers(String scheme) throws Exception {
+  void timesOutWhenServerAcceptsButNeverResponds(String scheme) throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         MemberGrpc member =
             member(URI.create(scheme + "://127.0.0.1:" + silent.getLocalPort()), SHORT)) {
@@ -219,7 +221,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldEndTheQuestionOfAThreadThatIsInterrupted() throws Exception {
+  void cancelsRequestWhenThreadIsInterrupted() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         MemberGrpc member =
             member(
@@ -241,7 +243,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellAnHttpServerThatIsNotEtcd() throws Exception {
+  void detectsHttpServerThatIsNotEtcd() throws Exception {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     server.start();
@@ -256,7 +258,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldTellAMemberThatIsHaltedAndFindItAgain(
+  void timesOutOnPausedMemberAndRecoversWhenItResumes(
       @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdMember halted = EtcdMember.launch(build, data);
         MemberGrpc member = member(halted.endpoint(), SHORT)) {
@@ -265,7 +267,7 @@ class MemberGrpcIT {
       halted.halt();
       assertThat(error(member.status(), Kind.TIMEOUT).text()).contains("timed out after");
       for (int i = 0; i < 5; i++) {
-        // The kernel accepts a new connection, but nobody answers on it.
+        // The kernel accepts new connections, but the paused member does not respond.
         assertThat(member.status().error())
             .satisfies(error -> assertThat(error.kind()).isIn(Kind.TIMEOUT, Kind.NO_CONNECTION));
       }
@@ -275,7 +277,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldFindAMemberAgainThatWasKilledAndRestarted(
+  void reconnectsAfterMemberIsKilledAndRestarted(
       @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdMember killed = EtcdMember.launch(build, data);
         MemberGrpc member = member(killed.endpoint(), Asked.PATIENT)) {
@@ -299,7 +301,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldNotHoldUpStatusWhileAPutHangs(@TempDir(factory = MemoryDirectory.class) Path data)
+  void hangingPutDoesNotBlockStatusRequests(@TempDir(factory = MemoryDirectory.class) Path data)
       throws Exception {
     List<EtcdMember> pair = EtcdMember.launchPair(build, data);
     try (EtcdMember one = pair.getFirst();
@@ -324,7 +326,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldLeakNeitherThreadsNorDescriptorsWhileNobodyListens() throws Exception {
+  void leaksNoThreadsOrDescriptorsWhenConnectionsAreRefused() throws Exception {
     try (MemberGrpc member = member(nobody(), Asked.PATIENT)) {
       for (int i = 0; i < 20; i++) {
         error(member.status(), Kind.REFUSED);
@@ -350,7 +352,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldNotLoadVertx() throws Exception {
+  void doesNotLoadVertx() throws Exception {
     try (MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT)) {
       answer(member.status());
       Path histogram = Files.createTempFile(directory, "classes", ".txt");
@@ -369,7 +371,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldEndItsThreads() throws Exception {
+  void stopsThreadsOnClose() throws Exception {
     GrpcThreads own = new GrpcThreads();
     try (own;
         MemberGrpc member =
@@ -381,7 +383,7 @@ class MemberGrpcIT {
   }
 
   @Test
-  void shouldFailAfterItIsClosed() throws Exception {
+  void failsRequestsAfterClose() throws Exception {
     MemberGrpc member = member(etcd.endpoint(), Asked.PATIENT);
     answer(member.status());
     member.close();
@@ -397,7 +399,7 @@ class MemberGrpcIT {
         "http://u:secret@a:1",
         "http://a:70000"
       })
-  void shouldRejectWhatIsNoEndpoint(String endpoint) {
+  void rejectsInvalidEndpoint(String endpoint) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> member(URI.create(endpoint), SHORT))
         .withMessageContaining("is not like https://10.0.0.1:2379")

@@ -32,7 +32,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A real member with authentication on. */
+/**
+ * Tests gRPC requests against a real member with authentication enabled.
+ */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
@@ -89,7 +91,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldPutAndReadWithTheLeastRole() throws Exception {
+  void putsAndReadsWithMinimalRole() throws Exception {
     try (MemberGrpc member = member("probe", "right")) {
       long revision = answer(member.emptyWrite(KEY));
       assertThat(answer(member.linearizableRead(KEY))).isGreaterThanOrEqualTo(revision);
@@ -100,7 +102,9 @@ class MemberGrpcLoginIT {
     }
   }
 
-  /** The only member is its own target. */
+  /**
+   * The cluster has only one member, so it transfers the leadership to itself.
+   */
   @Test
   void movesTheLeadershipWithTheRootRole() throws Exception {
     try (MemberGrpc admin = member("admin", "right");
@@ -117,7 +121,9 @@ class MemberGrpcLoginIT {
     }
   }
 
-  /** 3.4 tells everybody. Later releases may refuse, and then the outcome says so. */
+  /**
+   * Asserts success or the expected denial. etcd 3.4 must allow the request, but later releases may deny it.
+   */
   private void assertTold(ReadResult<?> outcome, Kind refusal, String reason) {
     if (outcome.error() == null || build.toString().startsWith("etcd 3.4")) {
       answer(outcome);
@@ -127,7 +133,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldKeepTheTokenAndTheConnection() throws Exception {
+  void reusesTokenAndConnection() throws Exception {
     try (Relay relay = new Relay(etcd.endpoint());
         MemberGrpc member =
             new MemberGrpc(
@@ -144,7 +150,9 @@ class MemberGrpcLoginIT {
     }
   }
 
-  /** How often the member was asked to authenticate a user, by its own counter. */
+  /**
+   * Returns the number of Authenticate requests that the member has received, according to its metrics.
+   */
   private static long logins() throws Exception {
     Pattern counter =
         Pattern.compile(
@@ -157,7 +165,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldTellAWrongPassword() throws Exception {
+  void reportsWrongPassword() throws Exception {
     long before = logins();
     try (MemberGrpc member = member("probe", "wrong")) {
       for (int i = 0; i < 5; i++) {
@@ -173,7 +181,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldTellThatAUserIsWanted() throws Exception {
+  void reportsThatAUserIsRequired() throws Exception {
     try (MemberGrpc member = member(null, null)) {
       assertThat(error(member.emptyWrite(KEY), Kind.UNAUTHENTICATED).text())
           .contains("Pass --user and --password-file");
@@ -181,7 +189,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldTellAUserWithoutPermission() throws Exception {
+  void reportsUserWithoutPermission() throws Exception {
     try (MemberGrpc member = member("nobody", "right")) {
       assertThat(error(member.emptyWrite(KEY), Kind.FORBIDDEN).text()).contains("the user nobody");
       error(member.serializableRead(KEY), Kind.FORBIDDEN);
@@ -192,7 +200,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldLogInAgainWhenTheMemberForgotItsToken() throws Exception {
+  void reauthenticatesAfterMemberRestart() throws Exception {
     try (MemberGrpc member = member("probe", "right");
         MemberGrpc stranger = member("probe", "right")) {
       answer(member.emptyWrite(KEY));
@@ -204,7 +212,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldLogInAgainWhenUsersHaveChanged() throws Exception {
+  void reauthenticatesAfterUsersChange() throws Exception {
     try (MemberGrpc member = member("probe", "right")) {
       answer(member.emptyWrite(KEY));
       etcd.ctl("--user=root:rootpw", "user", "add", "another:pw");
@@ -214,7 +222,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldTakeAPasswordThatWasChangedInItsFileFirst() throws Exception {
+  void usesNewPasswordWhenFileIsUpdatedBeforeEtcd() throws Exception {
     Path file = Files.writeString(directory.resolve("password-1"), "first\n");
     etcd.ctl("--user=root:rootpw", "user", "add", "rotated-1:first");
     etcd.ctl("--user=root:rootpw", "user", "grant-role", "rotated-1", "probe");
@@ -227,7 +235,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void shouldTakeAPasswordThatWasChangedAtTheMemberFirst() throws Exception {
+  void usesNewPasswordWhenEtcdIsUpdatedBeforeFile() throws Exception {
     Path file = Files.writeString(directory.resolve("password-2"), "first\n");
     etcd.ctl("--user=root:rootpw", "user", "add", "rotated-2:first");
     etcd.ctl("--user=root:rootpw", "user", "grant-role", "rotated-2", "probe");
@@ -250,13 +258,13 @@ class MemberGrpcLoginIT {
     Credentials credentials =
         Credentials.of(
             new Access(null, null, null, null, user, null, passwordFile),
-            () -> 60 * System.nanoTime(), // files are read again every 50 ms
+            () -> 60 * System.nanoTime(), // Files are reread every 50ms.
             InstantSource.system());
     return new MemberGrpc(etcd.endpoint(), credentials, Asked.PATIENT, threads);
   }
 
   @Test
-  void shouldNotNeedAuthenticationToBeOn(@TempDir Path data) throws Exception {
+  void worksWithAUserWhenAuthenticationIsDisabled(@TempDir Path data) throws Exception {
     try (EtcdMember open = EtcdMember.launch(build, data);
         MemberGrpc member =
             new MemberGrpc(

@@ -30,13 +30,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real member that requires client certificates. */
+/**
+ * Tests TLS against a real member that requires client certificates.
+ */
 @Timeout(180)
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
 class MemberGrpcTlsIT {
 
-  /** A fault late in a handshake of TLS 1.3 may show in several ways. */
+  /**
+   * The number of attempts per test, because a failure late in a TLS 1.3 handshake can surface in several ways.
+   */
   private static final int ATTEMPTS = 20;
 
   @TempDir static Path directory;
@@ -104,7 +108,7 @@ class MemberGrpcTlsIT {
   }
 
   @Test
-  void shouldReadAMemberThatTrustsItAndIsTrusted() throws Exception {
+  void connectsWithMutualTls() throws Exception {
     try (MemberGrpc member = member(access(pki, probe, null))) {
       answer(member.status());
       answer(member.emptyWrite("/etcd-probe/canary"));
@@ -112,7 +116,7 @@ class MemberGrpcTlsIT {
   }
 
   @Test
-  void shouldReadAMemberWithEitherKindOfKey() throws Exception {
+  void connectsWithRsaClientKey() throws Exception {
     Pki.Pair rsa = pki.issue("probe-rsa", "DNS:probe", "RSA", "-days", "2");
     try (MemberGrpc member = member(access(pki, rsa, null))) {
       answer(member.status());
@@ -121,7 +125,7 @@ class MemberGrpcTlsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"etcd-0.etcd", "ETCD-0.etcd", "a.wild.test", "127.0.0.1"})
-  void shouldTakeTheServerNameThatItIsGiven(String name) throws Exception {
+  void verifiesCertificateAgainstConfiguredServerName(String name) throws Exception {
     try (MemberGrpc member = member(access(pki, probe, name))) {
       answer(member.status());
     }
@@ -130,7 +134,7 @@ class MemberGrpcTlsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"etcd-1.etcd", "a.b.wild.test", "wild.test", "127.0.0.2"})
-  void shouldTellThatTheCertificateIsForAnotherName(String name) throws Exception {
+  void rejectsCertificateThatDoesNotMatchServerName(String name) throws Exception {
     assertTlsTrouble(access(pki, probe, name), "the member's certificate is not valid for " + name);
     SourceException fault =
         Assertions.catchThrowableOfType(
@@ -148,7 +152,7 @@ class MemberGrpcTlsIT {
   }
 
   @Test
-  void shouldTellAMemberThatItDoesNotTrust() throws Exception {
+  void rejectsMemberCertificateFromUnknownCa() throws Exception {
     assertTlsTrouble(access(strangers, probe, null), "signed by an unknown CA");
     assertTlsTrouble(
         new Access(null, probe.certificate(), probe.key(), null, null, null),
@@ -156,18 +160,18 @@ class MemberGrpcTlsIT {
   }
 
   @Test
-  void shouldTellThatTheMemberWantsAClientCertificate() throws Exception {
+  void reportsMissingClientCertificate() throws Exception {
     assertTlsTrouble(access(pki, null, null), "client certificate");
   }
 
   @Test
-  void shouldTellThatTheMemberWantsAnotherClientCertificate() throws Exception {
+  void reportsRejectedClientCertificate() throws Exception {
     Pki.Pair stranger = strangers.issue("stranger", "DNS:probe");
     assertTlsTrouble(access(pki, stranger, null), "client certificate");
   }
 
   @Test
-  void shouldTellWherePlainMeetsTls() throws Exception {
+  void suggestsHttpsWhenPortRequiresTls() throws Exception {
     URI plain = URI.create(etcd.endpoint().toString().replace("https", "http"));
     try (MemberGrpc member =
         new MemberGrpc(plain, Credentials.of(Access.PLAIN), Asked.PATIENT, threads)) {
@@ -178,7 +182,7 @@ class MemberGrpcTlsIT {
   }
 
   @Test
-  void shouldTellWhereTlsMeetsPlain(@TempDir Path data) throws Exception {
+  void suggestsHttpWhenPortHasNoTls(@TempDir Path data) throws Exception {
     try (EtcdMember plain = EtcdMember.launch(build, data)) {
       URI tls = URI.create(plain.endpoint().toString().replace("http", "https"));
       try (MemberGrpc up =

@@ -11,7 +11,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Certificates made by openssl. */
+/**
+ * Creates a test CA and issues certificates with openssl.
+ */
 public final class Pki {
 
   private final Path directory;
@@ -22,7 +24,9 @@ public final class Pki {
     this.ca = ca;
   }
 
-  /** A key and a certificate. */
+  /**
+   * Holds the paths of a certificate and its key.
+   */
   public record Pair(Path certificate, Path key) {}
 
   public static Pki make(Path directory, String ca) throws IOException, InterruptedException {
@@ -47,7 +51,9 @@ public final class Pki {
     return directory.resolve(ca + ".crt");
   }
 
-  /** Makes a certificate that this CA signs. */
+  /**
+   * Issues a certificate signed by this CA.
+   */
   public Pair issue(String name, String subjectAlternativeName)
       throws IOException, InterruptedException {
     return issue(name, subjectAlternativeName, "EC", "-days", "2");
@@ -82,7 +88,9 @@ public final class Pki {
     return new Pair(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }
 
-  /** Makes a certificate for clients that ends at a given second. */
+  /**
+   * Issues a client certificate that expires at the given time, rounded down to seconds.
+   */
   public Pair issueUntil(String name, Instant end) throws IOException, InterruptedException {
     key(name, "EC");
     openssl("req", "-new", "-key", name + ".key", "-subj", "/CN=" + name, "-out", name + ".csr");

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Passes bytes on to a member and counts connections. */
+/**
+ * A TCP proxy that forwards traffic to a member and counts the connections.
+ */
 final class Relay implements AutoCloseable {
 
   private final ServerSocket server;

@@ -35,14 +35,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real member that requires client certificates is asked while our files and its own are rotated.
+ * Sends requests to a real member with mutual TLS while the certificates of both sides are rotated.
  */
 @Timeout(120)
 class RotationIT {
 
   /**
-   * Sixty times as fast as the real clock: files that are read every three seconds are read every
-   * 50 ms.
+   * A clock that runs 60 times faster than real time, so that files are reread every 50ms instead of every 3s.
    */
   private static final NanoClock FAST = () -> 60 * System.nanoTime();
 
@@ -105,7 +104,9 @@ class RotationIT {
         "--trusted-ca-file=" + both);
   }
 
-  /** Asks over both protocols, over and over. */
+  /**
+   * Sends gRPC and HTTP requests in a loop and records the failures.
+   */
   private static final class Asking implements AutoCloseable {
 
     private final AtomicInteger answers = new AtomicInteger();
@@ -149,7 +150,7 @@ class RotationIT {
   }
 
   @Test
-  void shouldFollowTheRotationOfCertificatesAndAuthorities(@TempDir Path data) throws Exception {
+  void followsCertificateAndCaRotation(@TempDir Path data) throws Exception {
     use(old.caFile(), old.issue("old-probe", "DNS:probe"));
     Credentials credentials = Credentials.of(access, FAST, InstantSource.system());
     try (EtcdMember etcd = start(data);
@@ -180,14 +181,15 @@ class RotationIT {
   }
 
   @Test
-  void shouldBeLetInAgainOnceAnExpiredCertificateIsReplaced(@TempDir Path data) throws Exception {
+  void reconnectsAfterExpiredCertificateIsReplaced(@TempDir Path data) throws Exception {
     use(old.caFile(), old.issue("first-probe", "DNS:probe"));
     Credentials credentials = Credentials.of(access, FAST, InstantSource.system());
     try (EtcdMember etcd = start(data);
         MemberSources sources = new MemberSources(credentials, TIMEOUT, MetricsEndpoints.NONE);
         MemberSource member = sources.source(etcd.endpoint())) {
       await("it leads").until(() -> !etcd.alive() || member.linearizableRead("a").ok());
-      // Only now, as the start of a member may take longer than this certificate lasts.
+      // Issue the short-lived certificate only now, because it could expire while the member
+      // starts.
       Identity first = credentials.identity();
       use(old.caFile(), old.issueUntil("brief-probe", Instant.now().plusSeconds(4)));
       await("it is used").until(() -> member.status().ok() && credentials.identity() != first);

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The fields that 3.6 adds to a status, as a real member of 3.6.13 sent them. */
+/**
+ * Tests the status fields added in etcd 3.6, using responses recorded from a 3.6.13 member.
+ */
 class StatusFieldsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"leader", "follower"})
-  void shouldReadWhatARealMemberTells(String role) throws Exception {
+  void parsesFieldsOfRecordedStatus(String role) throws Exception {
     String json = recorded(role);
     StatusResponse answer =
         StatusResponse.newBuilder()
@@ -45,7 +47,7 @@ class StatusFieldsTest {
   }
 
   @Test
-  void shouldReadADowngradeUnderWay() {
+  void parsesDowngradeInProgress() {
     StatusReading status =
         MemberGrpc.status(
             StatusResponse.newBuilder()
@@ -64,7 +66,7 @@ class StatusFieldsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 0, Long.MAX_VALUE, Long.MIN_VALUE})
-  void shouldTakeAQuotaThatIsSwitchedOffForNone(long quota) {
+  void returnsNullForDisabledQuota(long quota) {
     StatusResponse answer =
         StatusResponse.newBuilder().setUnknownFields(fields("3.6.0", quota, null)).build();
 
@@ -72,7 +74,7 @@ class StatusFieldsTest {
   }
 
   @Test
-  void shouldDoWithoutThemBefore36() {
+  void leavesNewFieldsEmptyBeforeEtcd36() {
     StatusReading status =
         MemberGrpc.status(StatusResponse.newBuilder().setVersion("3.5.16").build());
 
@@ -82,7 +84,7 @@ class StatusFieldsTest {
   }
 
   @Test
-  void shouldNotStumbleOverFieldsOfAnotherKind() {
+  void ignoresMalformedFields() {
     UnknownFieldSet.Field odd =
         UnknownFieldSet.Field.newBuilder()
             .addLengthDelimited(ByteString.copyFrom(new byte[] {(byte) 0xff, 1}))

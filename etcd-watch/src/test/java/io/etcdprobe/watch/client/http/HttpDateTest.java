@@ -18,7 +18,7 @@ class HttpDateTest {
           .withZone(ZoneOffset.UTC);
 
   @Test
-  void shouldReadWhatServersSend() {
+  void parsesStandardHttpDates() {
     SplittableRandom random = new SplittableRandom(1994);
     for (int i = 0; i < 2000; i++) {
       long seconds = random.nextLong(4_000_000_000L);
@@ -44,7 +44,7 @@ class HttpDateTest {
         "Sun, 06 Nov 1994 08:49:37 GMT ",
         "Sun, \u0660\u0666 Nov 1994 08:49:37 GMT"
       })
-  void shouldTakeNothingElseForATime(String text) {
+  void rejectsInvalidAndObsoleteDateFormats(String text) {
     assertThat(HttpDate.seconds(text)).isEmpty();
   }
 }

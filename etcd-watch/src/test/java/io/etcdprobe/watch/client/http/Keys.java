@@ -11,7 +11,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A key with a certificate from a CA of its own, made by the JDK's keytool. */
+/**
+ * Holds a test key and its certificate, signed by a dedicated CA and generated with the JDK's keytool.
+ */
 public final class Keys {
 
   private static final String CA = "ca";
@@ -24,8 +26,10 @@ public final class Keys {
   }
 
   /**
-   * @param subjectAlternativeName in keytool's form: {@code ip:127.0.0.1}, {@code dns:member}
-   * @param options further options of -genkeypair
+   * Generates a CA, a key and a certificate.
+   *
+   * @param subjectAlternativeName the name in keytool syntax, such as {@code ip:127.0.0.1} or {@code dns:member}
+   * @param options additional options for -genkeypair
    */
   public static Keys make(
       Path directory, String name, String subjectAlternativeName, String... options)
@@ -69,7 +73,9 @@ public final class Keys {
     }
   }
 
-  /** A TLS side with these keys that trusts only the CAs of others. */
+  /**
+   * Returns a TLS context that presents this certificate and trusts only the CAs of the given keys.
+   */
   public SSLContext trusting(Keys... others) throws IOException, GeneralSecurityException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(own, PASSWORD.toCharArray());
@@ -78,7 +84,9 @@ public final class Keys {
     return context;
   }
 
-  /** A TLS side without keys. */
+  /**
+   * Returns a TLS context that has no certificate and trusts only the CAs of the given keys.
+   */
   public static SSLContext withoutKeys(Keys... others)
       throws IOException, GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");

@@ -38,7 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One member's HTTP side against servers that behave, and servers that do not. */
+/**
+ * Tests the HTTP client against well-behaved and misbehaving servers.
+ */
 @Timeout(120)
 class MemberHttpTest {
 
@@ -82,10 +84,10 @@ class MemberHttpTest {
     }
   }
 
-  // ---- servers that behave
+  // ---- Well-behaved servers
 
   @Test
-  void shouldKeepItsConnection() throws Exception {
+  void reusesConnection() throws Exception {
     try (RawServer server = new RawServer(RawServer.answering("200 OK", "", PAGE))) {
       MemberHttp member = member(server, LONG);
       for (int i = 0; i < 100; i++) {
@@ -97,7 +99,7 @@ class MemberHttpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"404 Not Found", "401 Unauthorized", "503 Service Unavailable"})
-  void shouldKeepItsConnectionWhereItIsRefused(String status) throws Exception {
+  void reusesConnectionAfterErrorStatus(String status) throws Exception {
     try (RawServer server = new RawServer(RawServer.answering(status, "", "no such page\n"))) {
       MemberHttp member = member(server, LONG);
       for (int i = 0; i < 50; i++) {
@@ -108,7 +110,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldReadAllThatAMemberTells() throws Exception {
+  void readsRaftStatusAndHealth() throws Exception {
     String vars =
         new String(Golden.bytes("3.5.16", "debug-vars-leader.json"), StandardCharsets.UTF_8);
     try (RawServer server = new RawServer(RawServer.answering("200 OK", "", vars))) {
@@ -121,7 +123,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTellBadHealthFromNone() throws Exception {
+  void distinguishesUnhealthyMemberFromMissingHealthEndpoint() throws Exception {
     String health = "{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}";
     try (RawServer server =
         new RawServer(RawServer.answering("503 Service Unavailable", "", health))) {
@@ -138,7 +140,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldReadABodyInChunksAndOneThatEndsWithItsConnection() throws Exception {
+  void readsChunkedAndCloseDelimitedBodies() throws Exception {
     try (RawServer server =
         new RawServer(connection -> {
           while (RawServer.request(connection)) {
@@ -160,7 +162,7 @@ class MemberHttpTest {
     }
   }
 
-  // ---- what a status means
+  // ---- HTTP status codes
 
   @ParameterizedTest
   @CsvSource({
@@ -172,13 +174,13 @@ class MemberHttpTest {
     "500 Internal Server Error, OTHER",
     "502 Bad Gateway, OTHER"
   })
-  void shouldTellWhatAStatusMeans(String status, Kind kind) throws Exception {
+  void mapsStatusCodeToErrorKind(String status, Kind kind) throws Exception {
     String body = status.startsWith("204") ? "" : "<html>";
     assertThat(faultOf(RawServer.answering(status, "", body), LONG).kind()).isEqualTo(kind);
   }
 
   @Test
-  void shouldNotFollowARedirect() throws Exception {
+  void doesNotFollowRedirects() throws Exception {
     SourceException fault =
         faultOf(
             RawServer.answering("302 Found", "Location: http://127.0.0.1:1/login\r\n", ""), LONG);
@@ -187,7 +189,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTellWherePlainHttpMeetsTls() throws Exception {
+  void suggestsHttpsWhenPortRequiresTls() throws Exception {
     SourceException fault =
         faultOf(
             connection -> {
@@ -202,11 +204,13 @@ class MemberHttpTest {
     assertThat(fault).hasMessageEndingWith("Use https:// instead of http://");
   }
 
-  // ---- no connection
+  // ---- Connection failures
 
-  /** The kernel makes no TCP connection to a multicast address, as if it had no route. */
+  /**
+   * The kernel rejects a TCP connection to a multicast address with the same error as for a missing route.
+   */
   @Test
-  void shouldTellThatThisMachineHasNoRoute() throws Exception {
+  void reportsUnreachableNetwork() throws Exception {
     SourceException fault = fault(member(URI.create("http://224.0.0.1:2379"), LONG));
 
     assertThat(fault.kind()).isEqualTo(Kind.NO_ROUTE);
@@ -215,7 +219,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTellThatNobodyListens() throws Exception {
+  void reportsConnectionRefused() throws Exception {
     int port = FreePorts.one();
     SourceException fault = fault(member(URI.create("http://127.0.0.1:" + port), LONG));
     assertThat(fault.kind()).isEqualTo(Kind.REFUSED);
@@ -228,22 +232,24 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTellThatAHostHasNoAddress() {
+  void reportsUnresolvableHost() {
     SourceException fault = fault(member(URI.create("http://member.invalid:2379"), LONG));
     assertThat(fault.kind()).isEqualTo(Kind.UNRESOLVABLE);
     assertThat(fault).hasMessageContaining("cannot resolve member.invalid");
   }
 
-  /** Silence shows that a host is down only if the host had time to answer. */
+  /**
+   * A connection timeout shows that a host is down only if the host had enough time to respond.
+   */
   @ParameterizedTest
   @CsvSource({"127.0.0.1,REFUSED", "slow.example,TIMEOUT"})
-  void shouldGiveUpOnAConnectionThatIsNeverMade(String host, Kind kind) throws Exception {
+  void timesOutWhenConnectionAttemptsAreDropped(String host, Kind kind) throws Exception {
     NameService slow =
         name -> {
           Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(600));
           return List.of(InetAddress.getLoopbackAddress());
         };
-    // A listener whose queue is full drops further connections, as a firewall does.
+    // A listener with a full backlog drops new connections, as a firewall does.
     List<Socket> queue = new ArrayList<>();
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       for (int i = 0; i < 8; i++) {
@@ -269,7 +275,7 @@ class MemberHttpTest {
     }
   }
 
-  // ---- servers that do not answer, or not to the end
+  // ---- Missing or incomplete responses
 
   private SourceException timeoutOf(RawServer.Script script) throws IOException {
     long start = System.nanoTime();
@@ -284,12 +290,12 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldGiveUpOnAServerThatNeverAnswers() throws Exception {
+  void timesOutWhenServerNeverResponds() throws Exception {
     assertThat(timeoutOf(RawServer::linger)).hasMessageContaining("timed out after 300ms");
   }
 
   @Test
-  void shouldGiveUpOnAServerThatStopsWithinItsAnswer() throws Exception {
+  void givesUpWhenServerStallsMidResponse() throws Exception {
     for (String part :
         new String[] {
           "HTTP/1.1 2",
@@ -321,7 +327,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldGiveUpOnAServerThatDripsItsAnswer() throws Exception {
+  void timesOutWhenBodyArrivesTooSlowly() throws Exception {
     assertThat(
             timeoutOf(connection -> {
               RawServer.request(connection);
@@ -332,7 +338,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldGiveUpOnAServerThatDripsItsHeaders() throws Exception {
+  void timesOutWhenHeadersArriveTooSlowly() throws Exception {
     timeoutOf(connection -> {
       RawServer.request(connection);
       RawServer.send(connection, "HTTP/1.1 200 OK\r\nX: ");
@@ -355,7 +361,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldGiveUpOnAnAnswerWithoutEnd() throws Exception {
+  void rejectsEndlessResponseAsTooLarge() throws Exception {
     try (RawServer server =
         new RawServer(connection -> {
           RawServer.request(connection);
@@ -370,7 +376,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTellThatAnAnswerBrokeOff() throws Exception {
+  void reportsConnectionLostMidResponse() throws Exception {
     for (String part :
         new String[] {
           "HTTP/1.1 200",
@@ -390,7 +396,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldSuspectTlsWhereNothingIsAnswered() throws Exception {
+  void suggestsHttpsWhenServerClosesWithoutResponse() throws Exception {
     SourceException fault = faultOf(RawServer::request, LONG);
     assertThat(fault.kind()).isEqualTo(Kind.OTHER);
     assertThat(fault).hasMessageEndingWith("If this port requires TLS, use https://");
@@ -409,7 +415,7 @@ class MemberHttpTest {
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
         "\u001b[2J\r\n\r\n"
       })
-  void shouldTellOtherProtocolsFromHttp(String answer) throws Exception {
+  void reportsNonHttpResponseAsNotEtcd(String answer) throws Exception {
     SourceException fault =
         faultOf(
             connection -> {
@@ -430,7 +436,7 @@ class MemberHttpTest {
         "no colon here\r\n",
         ": nameless\r\n"
       })
-  void shouldSurviveHeadersThatAreNone(String headers) throws Exception {
+  void reportsErrorForMalformedHeaders(String headers) throws Exception {
     SourceException fault =
         faultOf(
             connection -> {
@@ -441,7 +447,7 @@ class MemberHttpTest {
     assertThat(fault).isNotNull();
   }
 
-  // ---- its own limits
+  // ---- Client limits
 
   @ParameterizedTest
   @CsvSource({
@@ -465,7 +471,7 @@ class MemberHttpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 9999\r\n\r\n" + PAGE})
-  void shouldStopWhenInterrupted(String part) throws Exception {
+  void stopsWhenInterrupted(String part) throws Exception {
     for (Thread.Builder kind : new Thread.Builder[] {Thread.ofPlatform(), Thread.ofVirtual()}) {
       AtomicReference<Throwable> thrown = new AtomicReference<>();
       CountDownLatch said = new CountDownLatch(1);
@@ -489,7 +495,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldLeakNothingOverThousandsOfFailures() throws Exception {
+  void leaksNoResourcesAfterThousandsOfFailures() throws Exception {
     try (RawServer server = new RawServer(MemberHttpTest::misbehave)) {
       URI refused = URI.create("http://127.0.0.1:" + FreePorts.one());
       MemberHttp bad = member(server, Duration.ofMillis(25));
@@ -548,7 +554,7 @@ class MemberHttpTest {
         "unix:///run/etcd.sock",
         "2379"
       })
-  void shouldRefuseAnEndpointThatIsNone(String endpoint) {
+  void rejectsInvalidEndpoint(String endpoint) {
     URI uri;
     try {
       uri = new URI(endpoint);
@@ -562,7 +568,7 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldTakeAnEndpointInItsUsualForms() {
+  void acceptsCommonEndpointFormats() {
     for (String endpoint :
         new String[] {"http://127.0.0.1:2379/", "HTTPS://etcd-0.etcd:2379", "http://[::1]:2379"}) {
       assertThat(member(URI.create(endpoint), LONG)).isNotNull();
@@ -570,13 +576,13 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldRefuseATimeoutOfNothing() {
+  void rejectsZeroTimeout() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> member(URI.create("http://127.0.0.1:2379"), Duration.ZERO));
   }
 
   @Test
-  void shouldFailInTheUsualWayWhenItIsClosed() throws Exception {
+  void throwsSourceExceptionAfterClose() throws Exception {
     try (RawServer server = new RawServer(RawServer.answering("200 OK", "", PAGE))) {
       MemberHttp member = member(server, LONG);
       member.metrics(PARSER);
@@ -587,12 +593,12 @@ class MemberHttpTest {
   }
 
   @Test
-  void shouldConnectAnewWhereItsConnectionWasClosedMeanwhile() throws Exception {
+  void reconnectsWhenServerClosesPooledConnection() throws Exception {
     try (RawServer server =
         new RawServer(connection -> {
           RawServer.request(connection);
           RawServer.send(connection, "HTTP/1.1 200 OK\r\nContent-Length: 25\r\n\r\n" + PAGE);
-          // The second question is read but not answered.
+          // Read the second request, but close the connection without responding.
           RawServer.request(connection);
         })) {
       MemberHttp member = member(server, LONG);

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TLS with a member: who trusts whom, and what is said if one side does not trust the other. */
+/**
+ * Tests TLS over HTTP, including the error messages when one side does not trust the other.
+ */
 @Timeout(120)
 class MemberTlsIT {
 
@@ -82,7 +84,7 @@ class MemberTlsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-  void shouldReadAMemberThatTrustsItAndIsTrusted(String protocol) throws Exception {
+  void connectsWithMutualTls(String protocol) throws Exception {
     try (RawServer server = server(member.trusting(probe), true, protocol)) {
       assertThat(
               read(probe.trusting(member), server.https("127.0.0.1"))
@@ -92,7 +94,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldTellAMemberThatItDoesNotTrust() throws Exception {
+  void rejectsMemberCertificateFromUnknownCa() throws Exception {
     try (RawServer server = server(member.trusting(probe), false)) {
       assertTlsFault(
           Keys.withoutKeys(stranger), server.https("127.0.0.1"), "signed by an unknown CA");
@@ -100,7 +102,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldTellACertificateForAnotherName() throws Exception {
+  void rejectsCertificateForAnotherHost() throws Exception {
     Keys other = Keys.make(directory, "other", "dns:etcd-0.etcd,ip:127.0.0.9");
     try (RawServer server = server(other.trusting(probe), false)) {
       assertTlsFault(
@@ -115,7 +117,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldTellACertificateThatIsOutOfDate() throws Exception {
+  void rejectsExpiredOrNotYetValidCertificate() throws Exception {
     Keys old = Keys.make(directory, "old", "ip:127.0.0.1", "-startdate", "-10d", "-validity", "5");
     try (RawServer server = server(old.trusting(probe), false)) {
       assertTlsFault(
@@ -129,9 +131,10 @@ class MemberTlsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-  void shouldTellThatTheMemberWantsAnotherClientCertificate(String protocol) throws Exception {
+  void reportsMissingOrRejectedClientCertificate(String protocol) throws Exception {
     try (RawServer server = server(member.trusting(probe), true, protocol)) {
-      // In TLS 1.3 the client may finish the handshake before it hears of the refusal.
+      // Repeat, because in TLS 1.3 the client may finish the handshake before the rejection
+      // arrives.
       for (int i = 0; i < 10; i++) {
         assertTlsFault(Keys.withoutKeys(member), server.https("127.0.0.1"), "client certificate");
         assertThat(fault(stranger.trusting(member), server.https("127.0.0.1")).kind())
@@ -140,9 +143,11 @@ class MemberTlsIT {
     }
   }
 
-  /** As grpc-go does since 2024: it closes the connections of clients without HTTP/2. */
+  /**
+   * The fake server disconnects clients that do not offer HTTP/2, as grpc-go has done since 2024.
+   */
   @Test
-  void shouldTellAPortThatServesGrpcAlone() throws Exception {
+  void detectsGrpcOnlyPort() throws Exception {
     SSLServerSocket socket =
         (SSLServerSocket)
             member
@@ -158,7 +163,7 @@ class MemberTlsIT {
           SSLSocket secured = (SSLSocket) connection;
           secured.startHandshake();
           if (secured.getApplicationProtocol().equals("h2")) {
-            // The frame SETTINGS, which a server of HTTP/2 sends first.
+            // Send the SETTINGS frame, which an HTTP/2 server sends first.
             secured.getOutputStream().write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0});
             RawServer.linger(secured);
           }
@@ -174,7 +179,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldTellWhereTlsMeetsPlainHttp() throws Exception {
+  void suggestsHttpWhenPortHasNoTls() throws Exception {
     try (RawServer server =
         new RawServer(
             connection -> RawServer.send(connection, "HTTP/1.1 400 Bad Request\r\n\r\n"))) {
@@ -186,7 +191,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldTellWherePlainHttpMeetsTls() throws Exception {
+  void failsWhenPlainHttpIsSentToTlsPort() throws Exception {
     try (RawServer server = server(member.trusting(probe), false)) {
       assertThat(fault(Keys.withoutKeys(member), server.http()).kind())
           .isIn(Kind.NOT_ETCD, Kind.OTHER);
@@ -194,7 +199,7 @@ class MemberTlsIT {
   }
 
   @Test
-  void shouldGiveUpOnAHandshakeThatIsNotAnswered() throws Exception {
+  void timesOutWhenHandshakeGetsNoResponse() throws Exception {
     SSLContext context = Keys.withoutKeys(member);
     try (RawServer server = new RawServer(RawServer::linger);
         MemberHttp silent =

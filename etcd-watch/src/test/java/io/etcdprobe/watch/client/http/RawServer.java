@@ -10,10 +10,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server that does to each connection what a test wants, well-behaved or not. */
+/**
+ * A TCP server that runs a test's script on each connection, so that it can simulate any behavior.
+ */
 public final class RawServer implements AutoCloseable {
 
-  /** What the server does with a connection. */
+  /**
+   * Handles one connection to the test server.
+   */
   @FunctionalInterface
   public interface Script {
     void play(Socket connection) throws IOException;
@@ -57,7 +61,9 @@ public final class RawServer implements AutoCloseable {
     }
   }
 
-  /** Reads a request's head; false if the client left instead. */
+  /**
+   * Reads the request line and headers. Returns false if the client disconnected first.
+   */
   public static boolean request(Socket connection) throws IOException {
     int newlines = 0;
     while (newlines < 2) {
@@ -75,7 +81,9 @@ public final class RawServer implements AutoCloseable {
     connection.getOutputStream().flush();
   }
 
-  /** Gives every request the same answer and keeps the connection open. */
+  /**
+   * Returns a script that sends the same response to every request and keeps the connection open.
+   */
   public static Script answering(String status, String headers, String body) {
     String answer =
         "HTTP/1.1 "
@@ -93,7 +101,9 @@ public final class RawServer implements AutoCloseable {
     };
   }
 
-  /** Reads until the client leaves. */
+  /**
+   * Reads and discards input until the client disconnects.
+   */
   public static void linger(Socket connection) throws IOException {
     while (connection.getInputStream().read() >= 0) {
       continue;
@@ -112,7 +122,9 @@ public final class RawServer implements AutoCloseable {
     return accepted.get();
   }
 
-  /** The number of connections whose client or script has ended. */
+  /**
+   * Returns the number of connections that have been closed, by the client or by the script.
+   */
   public int ended() {
     return ended.get();
   }

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Everything that a live member tells, and what is said after it is gone. */
+/**
+ * Tests all HTTP endpoints of a real member, and the error after the member is killed.
+ */
 @Timeout(120)
 class RealMemberIT {
 
@@ -34,7 +36,7 @@ class RealMemberIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void shouldReadALivingMember(EtcdBuild build, @TempDir Path directory) throws Exception {
+  void readsMetricsRaftStatusAndHealthFromRealMember(EtcdBuild build, @TempDir Path directory) throws Exception {
     build.require();
     try (EtcdMember real = EtcdMember.launch(build, directory);
         MemberHttp member =

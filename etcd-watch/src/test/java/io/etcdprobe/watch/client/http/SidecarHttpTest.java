@@ -17,12 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A sidecar's listener, as a client of it sees it. */
+/**
+ * Tests the client that reads reports from a sidecar's listener.
+ */
 class SidecarHttpTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** When the sidecar of {@link VerdictParserTest} judged. */
+  /**
+   * The Date header for the time of the verdict in {@link VerdictParserTest}.
+   */
   private static final String THEN = "Date: Fri, 18 Dec 2026 19:00:00 GMT\r\n";
 
   private static final String MINUTES_LATER = "Date: Fri, 18 Dec 2026 19:05:00 GMT\r\n";
@@ -33,7 +37,7 @@ class SidecarHttpTest {
   }
 
   @Test
-  void shouldGiveTheVerdictAndSendTheUser() throws Exception {
+  void returnsVerdictAndSendsBasicAuth() throws Exception {
     String page = VerdictParserTest.page();
     AtomicReference<String> asked = new AtomicReference<>("");
     RawServer.Script script =
@@ -56,7 +60,7 @@ class SidecarHttpTest {
       Access user = new Access(null, null, null, null, "Aladdin", "open sesame");
 
       assertThat(ask(user, server.http()).member()).isEqualTo("m1");
-      // The example of RFC 7617.
+      // The credentials are the example from RFC 7617.
       assertThat(asked.get())
           .startsWith("GET /api/v1/status HTTP/1.1\r\n")
           .contains("\r\nAuthorization: Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==\r\n");
@@ -76,7 +80,7 @@ class SidecarHttpTest {
         "400 Bad Request|bad request (400)",
         "200 OK|is not from an etcd-probe sidecar"
       })
-  void shouldSayWhyThereIsNoVerdict(String status, String reason) throws Exception {
+  void explainsWhyNoVerdictIsAvailable(String status, String reason) throws Exception {
     try (RawServer server = new RawServer(RawServer.answering(status, "", "{}"))) {
       assertThat(
               catchThrowableOfType(SourceException.class, () -> ask(Access.PLAIN, server.http())))
@@ -87,7 +91,7 @@ class SidecarHttpTest {
   }
 
   @Test
-  void shouldNotTakeAnOldVerdictForOneOfNow() throws Exception {
+  void rejectsStaleVerdict() throws Exception {
     try (RawServer server =
         new RawServer(RawServer.answering("200 OK", MINUTES_LATER, VerdictParserTest.page()))) {
       assertThat(
@@ -97,7 +101,7 @@ class SidecarHttpTest {
   }
 
   @Test
-  void shouldSayThatNoSidecarListens() {
+  void reportsThatNoSidecarIsListening() {
     assertThat(
             catchThrowableOfType(
                 SourceException.class, () -> ask(Access.PLAIN, URI.create("http://127.0.0.1:1"))))

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The parser of /debug/vars. */
+/**
+ * Tests the parser for /debug/vars.
+ */
 @Timeout(60)
 class DebugVarsParserTest {
 
@@ -41,7 +43,7 @@ class DebugVarsParserTest {
   }
 
   @Test
-  void shouldNotTakeAMemberThatIsEndingForAnother() {
+  void reportsMemberThatIsShuttingDownAsUnavailable() {
     SourceException ending =
         fault(
             "{\"raft.status\":{"
@@ -52,7 +54,7 @@ class DebugVarsParserTest {
   }
 
   @Test
-  void shouldReadALeaderOf34() throws Exception {
+  void parsesLeaderStatusOfEtcd34() throws Exception {
     RaftReading raft = new DebugVarsParser().parse(Golden.open("3.4.23", "debug-vars-leader.json"));
     assertThat(raft.memberId()).isEqualTo("811e544f1319a622");
     assertThat(raft.term()).isEqualTo(3);
@@ -78,7 +80,7 @@ class DebugVarsParserTest {
     "3.6.13, leader, StateLeader, true",
     "3.6.13, follower, StateFollower, true"
   })
-  void shouldReadEveryState(String version, String role, String state, boolean hasLeader)
+  void parsesEveryRaftState(String version, String role, String state, boolean hasLeader)
       throws Exception {
     RaftReading raft =
         new DebugVarsParser().parse(Golden.open(version, "debug-vars-" + role + ".json"));
@@ -89,12 +91,12 @@ class DebugVarsParserTest {
   }
 
   @Test
-  void shouldDoWithoutACommandLine() throws Exception {
+  void returnsNoTimingWithoutCommandLine() throws Exception {
     assertThat(parse("{\"raft.status\":{" + RAFT + "}}").timing()).isNull();
   }
 
   @Test
-  void shouldSeeThatTheCommandLineIsAnother() throws Exception {
+  void updatesTimingWhenCommandLineChanges() throws Exception {
     DebugVarsParser parser = new DebugVarsParser();
     assertThat(parser.parse(started("[\"etcd\"]")).timing()).isNull();
     String slow = "[\"etcd\",\"--heartbeat-interval=500\",\"--election-timeout=5000\"]";
@@ -114,12 +116,12 @@ class DebugVarsParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "<html>", "404 page not found", "[]", "\"text\"", "12", "\0\1"})
-  void shouldTellOtherAnswersFromEtcd(String page) {
+  void reportsResponseThatIsNotAJsonObjectAsNotEtcd(String page) {
     assertThat(fault(page).kind()).isEqualTo(Kind.NOT_ETCD);
   }
 
   @Test
-  void shouldTellAnotherGoProgramFromEtcd() {
+  void reportsOtherGoProgramAsNotEtcd() {
     SourceException fault = fault("{\"cmdline\":[\"prometheus\"],\"memstats\":{\"Alloc\":1}}");
     assertThat(fault.kind()).isEqualTo(Kind.NOT_ETCD);
     assertThat(fault).hasMessageContaining("no raft.status");
@@ -150,7 +152,7 @@ class DebugVarsParserTest {
         "{\"raft.status\":{\"id\":\"\\u001b[2J\"}}",
         "{\"a\":[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["
       })
-  void shouldRefuseWhatEtcdWouldNotSend(String page) {
+  void rejectsJsonThatEtcdWouldNotSend(String page) {
     SourceException fault = fault(page.replace("RAFT", RAFT));
     assertThat(fault.kind()).isEqualTo(Kind.GARBAGE);
     assertThat(fault).hasMessage("/debug/vars is not the JSON that etcd sends");
@@ -165,7 +167,7 @@ class DebugVarsParserTest {
         "{\"raft.status\":{RAFT},\"a\":{\"raft.status\":[{},[{\"raft.status\":1}]]},\"b\":-1.5e3}",
         "{\"raft.status\":{RAFT},\"raft.statu\":null,\"raft.status2\":true}"
       })
-  void shouldPassOverWhatItHasNoUseFor(String page) throws Exception {
+  void ignoresWhitespaceAndUnknownFields(String page) throws Exception {
     RaftReading raft = parse(page.replace("RAFT", RAFT));
     assertThat(raft.term()).isEqualTo(3);
     assertThat(raft.leads()).isTrue();
@@ -188,12 +190,12 @@ class DebugVarsParserTest {
         "{\"raft.status\":{RAFT},\"cmdline\":[] []}",
         "{"
       })
-  void shouldRefuseAPageThatIsNoObject(String page) {
+  void rejectsMalformedJson(String page) {
     assertThat(fault(page.replace("RAFT", RAFT)).kind()).isEqualTo(Kind.GARBAGE);
   }
 
   @Test
-  void shouldGiveUpOnAPageWithoutEnd() {
+  void rejectsEndlessResponseAsTooLarge() {
     InputStream endless =
         new SequenceInputStream(
             stream("{\"memstats\":["),
@@ -212,7 +214,7 @@ class DebugVarsParserTest {
   }
 
   @Test
-  void shouldGiveUpOnMembersAndArgumentsBeyondMeasure() {
+  void rejectsTooManyMembersAndOversizedCommandLines() {
     assertThat(
             fault(
                     "{\"cmdline\":["
@@ -234,7 +236,7 @@ class DebugVarsParserTest {
   }
 
   @Test
-  void shouldSurviveAnyBytes() throws Exception {
+  void handlesCorruptedInputWithoutCrashing() throws Exception {
     Random random = new Random(7);
     byte[] real = Golden.bytes("3.5.16", "debug-vars-leader.json");
     for (int i = 0; i < 2000; i++) {

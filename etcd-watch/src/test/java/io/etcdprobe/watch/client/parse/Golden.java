@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** Answers recorded from real members. */
+/**
+ * Loads responses that were recorded from real members.
+ */
 public final class Golden {
 
   private Golden() {}

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the health checks say. */
+/**
+ * Tests the parser for /health.
+ */
 class HealthParserTest {
 
   private static InputStream stream(String text) {
@@ -21,13 +23,13 @@ class HealthParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.13"})
-  void shouldReadGoodHealth(String version) throws Exception {
+  void parsesHealthyResponse(String version) throws Exception {
     assertThat(HealthParser.health(200, Golden.open(version, "health-follower.txt")))
         .isEqualTo(new HealthReading(true, ""));
   }
 
   @Test
-  void shouldReadBadHealth() throws Exception {
+  void parsesUnhealthyResponse() throws Exception {
     assertThat(HealthParser.health(503, Golden.open("3.4.23", "health-no-leader.txt")))
         .isEqualTo(new HealthReading(false, ""));
     assertThat(HealthParser.health(503, Golden.open("3.5.16", "health-no-leader.txt")))
@@ -35,12 +37,12 @@ class HealthParserTest {
   }
 
   @Test
-  void shouldNotBelieveAHealthThatTheStatusDenies() throws Exception {
+  void treatsStatus503AsUnhealthyRegardlessOfBody() throws Exception {
     assertThat(HealthParser.health(503, stream("{\"health\":\"true\"}")).healthy()).isFalse();
   }
 
   @Test
-  void shouldShowReasonsOnOneHarmlessLine() throws Exception {
+  void sanitizesAndTruncatesReason() throws Exception {
     String reason = "\\u001b[2Jdisk\\n\\n gone \\u202e" + "x".repeat(500);
     HealthReading answer =
         HealthParser.health(503, stream("{\"health\":\"false\",\"reason\":\"" + reason + "\"}"));
@@ -60,7 +62,7 @@ class HealthParserTest {
         "\0",
         "no"
       })
-  void shouldTellOtherAnswersFromEtcd(String body) {
+  void reportsUnexpectedResponseAsNotEtcd(String body) {
     assertThat(
             catchThrowableOfType(
                     SourceException.class, () -> HealthParser.health(200, stream(body)))
@@ -69,7 +71,7 @@ class HealthParserTest {
   }
 
   @Test
-  void shouldGiveUpOnAnAnswerBeyondMeasure() {
+  void rejectsOversizedResponse() {
     String body = "{\"health\":\"true\",\"reason\":\"" + "x".repeat(70_000) + "\"}";
     assertThat(
             catchThrowableOfType(

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import org.junit.jupiter.api.Test;
 
-/** A histogram as read. */
+/**
+ * Tests the validation, copying and addition of histogram readings.
+ */
 class HistogramReadingTest {
 
   private static final double INF = Double.POSITIVE_INFINITY;
@@ -15,7 +17,7 @@ class HistogramReadingTest {
   }
 
   @Test
-  void shouldKeepItsFiguresToItself() {
+  void copiesArraysAndComparesByContent() {
     double[] bounds = {1, INF};
     long[] counts = {2, 3};
     HistogramReading reading = reading(bounds, counts);
@@ -34,7 +36,7 @@ class HistogramReadingTest {
   }
 
   @Test
-  void shouldAddOnlyWhatHasTheSameBuckets() {
+  void addsOnlyHistogramsWithSameBuckets() {
     HistogramReading reading = reading(new double[] {1, INF}, 2, 3);
     assertThat(reading.plus(reading))
         .isEqualTo(new HistogramReading(new double[] {1, INF}, new long[] {4, 6}, 3.0, 6));
@@ -43,7 +45,7 @@ class HistogramReadingTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoHistogram() {
+  void rejectsInvalidHistograms() {
     assertThatIllegalArgumentException().isThrownBy(() -> reading(new double[] {}, 1));
     assertThatIllegalArgumentException().isThrownBy(() -> reading(new double[] {1}, 1));
     assertThatIllegalArgumentException().isThrownBy(() -> reading(new double[] {1, INF}, 1));

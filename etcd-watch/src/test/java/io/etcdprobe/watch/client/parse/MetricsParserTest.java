@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The parser of /metrics: real pages, the format's corners, and hostile pages. */
+/**
+ * Tests the parser for /metrics with real pages, edge cases of the format and hostile input.
+ */
 @Timeout(60)
 class MetricsParserTest {
 
@@ -64,10 +66,10 @@ class MetricsParserTest {
     return fault(new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)));
   }
 
-  // ---- real pages
+  // ---- Real pages
 
   @Test
-  void shouldReadALeaderOf34() throws Exception {
+  void parsesLeaderMetricsOfEtcd34() throws Exception {
     MetricsPage page = PARSER.parse(Golden.open("3.4.23", "metrics-leader.txt"));
     assertThat(page.value("etcd_server_has_leader")).hasValue(1);
     assertThat(page.value("etcd_server_is_leader")).hasValue(1);
@@ -90,7 +92,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldReadALeaderOf35() throws Exception {
+  void parsesLeaderMetricsOfEtcd35() throws Exception {
     MetricsPage page = PARSER.parse(Golden.open("3.5.16", "metrics-leader.txt"));
     assertThat(page.histogram(FSYNC).orElseThrow().cumulativeCounts())
         .startsWith(131, 173, 186, 202, 209, 210);
@@ -104,7 +106,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.6.13", "3.7.0"})
-  void shouldReadALeaderOf36AndLater(String version) throws Exception {
+  void parsesLeaderMetricsOfEtcd36AndLater(String version) throws Exception {
     MetricsPage page = PARSER.parse(Golden.open(version, "metrics-leader.txt"));
     assertThat(page.value("etcd_server_is_leader")).hasValue(1);
     assertThat(page.histogram(FSYNC).orElseThrow().count()).isGreaterThan(1000);
@@ -114,7 +116,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.13", "3.7.0"})
-  void shouldReadAFollower(String version) throws Exception {
+  void parsesFollowerMetrics(String version) throws Exception {
     MetricsPage page = PARSER.parse(Golden.open(version, "metrics-follower.txt"));
     assertThat(page.value("etcd_server_is_leader")).hasValue(0);
     assertThat(page.histogram(FSYNC)).isPresent();
@@ -122,7 +124,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.13", "3.7.0"})
-  void shouldKeepEveryFamilyOfARealPageIfAsked(String version) throws Exception {
+  void parsesAllFamiliesOfARealPageWhenRequested(String version) throws Exception {
     String page = new String(Golden.bytes(version, "metrics-leader.txt"), StandardCharsets.UTF_8);
     Set<String> families =
         page.lines()
@@ -137,7 +139,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23", "3.5.16"})
-  void shouldLeaveOutZerosOfASparseFamilyAndNothingElse(String version) throws Exception {
+  void skipsZeroValuesOnlyInSparseFamilies(String version) throws Exception {
     String handled = "grpc_server_handled_total";
     Set<String> wanted = Set.of(handled, "grpc_server_started_total", SENT_FAILURES, FSYNC);
     byte[] page = Golden.bytes(version, "metrics-follower.txt");
@@ -164,7 +166,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldNotKeepWhatIsNotWanted() throws Exception {
+  void dropsUnwantedFamilies() throws Exception {
     MetricsPage page = parse("etcd_server_id{server_id=\"1\"} 1\n" + LEADER);
     assertThat(page.has("etcd_server_id")).isFalse();
     assertThat(page.value("etcd_server_id")).isEmpty();
@@ -174,14 +176,14 @@ class MetricsParserTest {
     assertThat(page.has("etcd_server_has_leader")).isTrue();
   }
 
-  // ---- the format's corners
+  // ---- Edge cases of the format
 
   @ParameterizedTest
   @CsvSource({
     "1, 1", "-0.5, -0.5", "+2, 2", "1.79547593907e+09, 1795475939.07", "3E-3, 0.003", ".5, 0.5",
     "NaN, NaN", "nan, NaN", "+Inf, Infinity", "Inf, Infinity", "-Inf, -Infinity", "1e-999, 0"
   })
-  void shouldReadANumberAsGoWritesIt(String text, double value) throws Exception {
+  void parsesNumbersInGoSyntax(String text, double value) throws Exception {
     assertThat(parse("etcd_server_has_leader " + text + "\n").value("etcd_server_has_leader"))
         .hasValue(value);
   }
@@ -202,12 +204,12 @@ class MetricsParserTest {
         "1,5",
         "\u0661"
       })
-  void shouldRefuseWhatIsNoNumber(String text) {
+  void rejectsInvalidNumbers(String text) {
     assertThat(fault("etcd_server_has_leader " + text + "\n").kind()).isEqualTo(Kind.GARBAGE);
   }
 
   @Test
-  void shouldPassOverTimestampsExemplarsBlanksAndComments() throws Exception {
+  void ignoresTimestampsExemplarsWhitespaceAndComments() throws Exception {
     MetricsPage page =
         parse(
             """
@@ -226,14 +228,14 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldReadLinesThatEndAsOnWindows() throws Exception {
+  void acceptsWindowsLineEndings() throws Exception {
     MetricsPage page =
         parse("# TYPE etcd_server_has_leader gauge\r\n\r\netcd_server_has_leader 1\r\n");
     assertThat(page.value("etcd_server_has_leader")).hasValue(1);
   }
 
   @Test
-  void shouldResolveEscapesInLabelValues() throws Exception {
+  void unescapesLabelValues() throws Exception {
     String label = "a\\\\b\\\"c\\nd},e=\u00e9\ud83d\ude00";
     assertThat(
             parse(LEADER + SENT_FAILURES + "{To=\"" + label + "\"} 1\n")
@@ -242,7 +244,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldAddUpSeriesThatDifferInOtherLabelsOnly() throws Exception {
+  void sumsSeriesThatDifferOnlyInOtherLabels() throws Exception {
     MetricsPage page =
         parse(
             LEADER
@@ -256,9 +258,11 @@ class MetricsParserTest {
     assertThat(page.value("grpc_server_handled_total")).isEmpty();
   }
 
-  /** etcd counts a stream of lease renewals as Unavailable when its client ends it. */
+  /**
+   * etcd counts a lease keepalive stream as Unavailable when the client closes it.
+   */
   @Test
-  void shouldCountNoStreamsAmongTheRequestsThatFail() throws Exception {
+  void excludesStreamsFromFailedRequests() throws Exception {
     MetricsPage page =
         parse(
             LEADER
@@ -271,10 +275,12 @@ class MetricsParserTest {
         .containsExactly(entry("OK", 3.0));
   }
 
-  /** The pages of 3.4 and 3.5 are from members that served no gRPC requests. */
+  /**
+   * The pages for 3.4 and 3.5 were recorded from members that served no gRPC requests.
+   */
   @ParameterizedTest
   @CsvSource({"3.4.23, 0", "3.5.16, 0", "3.6.13, 3803", "3.7.0, 3803"})
-  void readsTheClientLoadOfEveryVersion(String version, double puts) throws Exception {
+  void parsesClientLoadMetricsOfEveryVersion(String version, double puts) throws Exception {
     try (InputStream page = getClass().getResourceAsStream(version + "/metrics-leader.txt")) {
       MetricsReading reading =
           MetricsReadings.of(MetricsReadings.parser().parse(page), OptionalLong.empty());
@@ -293,7 +299,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldTakeASummaryForWhatItIs() throws Exception {
+  void doesNotTreatSummaryAsHistogram() throws Exception {
     MetricsPage page =
         parse(
             LEADER
@@ -309,13 +315,13 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldNotTakeANameThatOnlyBeginsLikeAWantedOne() throws Exception {
+  void ignoresNamesThatOnlyStartWithAWantedName() throws Exception {
     MetricsPage page = parse(LEADER + "etcd_server_has_leader_not 0\n" + FSYNC + "_total 3\n");
     assertThat(page.value("etcd_server_has_leader")).hasValue(1);
     assertThat(page.has(FSYNC)).isFalse();
   }
 
-  // ---- histograms
+  // ---- Histograms
 
   private static String histogram(String... lines) {
     StringBuilder page = new StringBuilder(LEADER + "# TYPE " + FSYNC + " histogram\n");
@@ -326,7 +332,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldSortBuckets() throws Exception {
+  void sortsBucketsByUpperBound() throws Exception {
     HistogramReading reading =
         parse(histogram("_bucket{le=\"+Inf\"} 3", "_bucket{le=\"1e-3\"} 1", "_count 3", "_sum 0.5"))
             .histogram(FSYNC)
@@ -338,7 +344,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoHistogram() {
+  void rejectsInvalidHistograms() {
     String inf = "_bucket{le=\"+Inf\"} 3";
     assertNoHistogram("has no +Inf bucket", "_bucket{le=\"1\"} 3", "_count 3", "_sum 1");
     assertNoHistogram("has no +Inf bucket", "_count 3", "_sum 1");
@@ -376,7 +382,7 @@ class MetricsParserTest {
     assertThat(fault).hasMessageContaining(reason);
   }
 
-  // ---- pages that break the format
+  // ---- Malformed pages
 
   @ParameterizedTest
   @CsvSource(
@@ -414,7 +420,7 @@ class MetricsParserTest {
         "# TYPE etcd_server_is_leader gague                  | an unknown type",
         "# TYPE etcd_server_is_leader gauge 1                | an unknown type",
       })
-  void shouldSayWhatIsWrongWithALine(String line, String reason) {
+  void reportsLineNumberAndReasonForMalformedLine(String line, String reason) {
     SourceException fault = fault(LEADER + line + "\n");
     assertThat(fault.kind()).isEqualTo(Kind.GARBAGE);
     assertThat(fault).hasMessageStartingWith("line 2 of the metrics page ");
@@ -422,7 +428,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldRefuseACounterBelowZeroButNotAGauge() throws Exception {
+  void rejectsNegativeCounterButAcceptsNegativeGauge() throws Exception {
     String sample = "etcd_server_proposals_failed_total -1\n";
     assertThat(
             fault(LEADER + "# TYPE etcd_server_proposals_failed_total counter\n" + sample).kind())
@@ -434,7 +440,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldRefuseTextThatIsNotUtf8InWhatIsWanted() {
+  void rejectsInvalidUtf8InWantedFamily() {
     byte[] page = (LEADER + SENT_FAILURES + "{To=\"?\"} 1\n").getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < page.length; i++) {
       page[i] = page[i] == '?' ? (byte) 0xff : page[i];
@@ -445,14 +451,14 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldNoticeEveryPlaceWhereARealPageMayBreakOffWithinALine() throws Exception {
+  void detectsPageTruncatedInTheMiddleOfALine() throws Exception {
     byte[] page = Golden.bytes("3.4.23", "metrics-leader.txt");
     Random random = new Random(23);
     for (int i = 0; i < 300; i++) {
       int length = 1 + random.nextInt(page.length - 1);
       InputStream cut = new ByteArrayInputStream(page, 0, length);
       if (page[length - 1] == '\n') {
-        continue; // HTTP tells that the body broke off, the page itself cannot
+        continue; // Only HTTP can detect truncation at the end of a line.
       }
       assertThatExceptionOfType(SourceException.class)
           .as("cut after %s bytes", length)
@@ -461,9 +467,11 @@ class MetricsParserTest {
     }
   }
 
-  // ---- lines that are not etcd's
+  // ---- Lines that etcd does not write
 
-  /** Lines that are not etcd's: of other formats, or of no format. */
+  /**
+   * Returns lines that etcd does not write, either in other formats or malformed.
+   */
   static Stream<String> linesOfOthers() {
     String much = "x".repeat(70_000);
     return Stream.of(
@@ -500,7 +508,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @MethodSource("linesOfOthers")
-  void shouldPassOverALineThatIsNoneOfOursWhereverItStands(String line) throws Exception {
+  void skipsUnrelatedLinesAnywhereOnThePage(String line) throws Exception {
     String ours =
         LEADER + "# TYPE " + SENT_FAILURES + " counter\n" + SENT_FAILURES + "{To=\"a\"} 7\n";
     for (String page :
@@ -513,7 +521,9 @@ class MetricsParserTest {
         .hasMessageContaining("the page was truncated");
   }
 
-  /** Spellings of one of our samples that Prometheus accepts, with the value and the label To. */
+  /**
+   * Returns the forms of a sample that Prometheus accepts, each with its expected value and To label.
+   */
   static Stream<Arguments> spellings() {
     String name = SENT_FAILURES;
     return Stream.of(
@@ -539,7 +549,7 @@ class MetricsParserTest {
 
   @ParameterizedTest
   @MethodSource("spellings")
-  void shouldReadASampleOfOursInEverySpelling(String line, double value, String to)
+  void parsesWantedSampleInEveryValidForm(String line, double value, String to)
       throws Exception {
     assertThat(parse(LEADER + line + "\n").byLabel(SENT_FAILURES, "To"))
         .containsExactly(entry(to, value));
@@ -551,7 +561,7 @@ class MetricsParserTest {
         "1_2", "0x1p-3", "0X1", "0b1", "0o1", "1f", "1d", "1,5", "true", "--1", "1e", "0x", "-nan",
         "+", "e5", "1e400", "\u0661"
       })
-  void shouldRefuseANumberThatGoDoesNotRead(String number) {
+  void rejectsInvalidNumbersInValuesAndBucketBounds(String number) {
     assertThat(fault(LEADER + "etcd_server_is_leader " + number + "\n").kind())
         .isEqualTo(Kind.GARBAGE);
     assertThat(fault(histogram("_bucket{le=\"" + number + "\"} 1")).kind()).isEqualTo(Kind.GARBAGE);
@@ -565,7 +575,7 @@ class MetricsParserTest {
         "# TYPE \"%s\" counter",
         "# TYPE %s COUNTER"
       })
-  void shouldKnowATypeInEverySpelling(String line) {
+  void recognizesTypeLineInEveryValidForm(String line) {
     assertThat(fault(LEADER + line.formatted(SENT_FAILURES) + "\n" + SENT_FAILURES + " -1\n"))
         .hasMessageContaining("is a counter below zero");
     assertThat(
@@ -579,7 +589,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldTellThatQuotedAndPlainNamesAreOneSeries() {
+  void treatsQuotedAndUnquotedNamesAsTheSameSeries() {
     assertThat(
             fault(
                 LEADER
@@ -590,10 +600,10 @@ class MetricsParserTest {
         .hasMessageContaining("repeats a series");
   }
 
-  // ---- pages that are not etcd's
+  // ---- Pages from other programs
 
   @Test
-  void shouldTellAWebPageFromEtcd() {
+  void reportsWebPageAsNotEtcd() {
     SourceException fault = fault("<!doctype html>\n<html><body>Welcome</body></html>\n");
     assertThat(fault.kind()).isEqualTo(Kind.NOT_ETCD);
     assertThat(fault).hasMessage("the response is a web page, not etcd's metrics");
@@ -612,16 +622,16 @@ class MetricsParserTest {
         "SSH-2.0-OpenSSH_9.2\r\n",
         "\u0000\u0001\u0002"
       })
-  void shouldTellOtherProgramsFromEtcd(String page) {
+  void reportsOutputOfOtherProgramsAsNotEtcd(String page) {
     SourceException fault = fault(page);
     assertThat(fault.kind()).isEqualTo(Kind.NOT_ETCD);
     assertThat(fault.getMessage()).doesNotContain("\n").isNotBlank();
   }
 
-  // ---- hostile pages
+  // ---- Hostile pages
 
   @Test
-  void shouldSurviveAnyBytes() throws Exception {
+  void handlesRandomAndCorruptedInputWithoutCrashing() throws Exception {
     Random random = new Random(7);
     byte[] real = Golden.bytes("3.5.16", "metrics-leader.txt");
     for (int i = 0; i < 500; i++) {
@@ -642,7 +652,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldReadPagesWhoseSeriesAreAlwaysOthers() throws Exception {
+  void parsesCorrectlyWhenChangingSeriesOverflowTheCache() throws Exception {
     MetricsParser parser = new MetricsParser(Set.of(SENT_FAILURES));
     for (int round = 0; round < 10; round++) {
       StringBuilder page = new StringBuilder("etcd_server_id 1\n");
@@ -659,7 +669,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldKnowASeriesAgainHoweverItIsSpelled() throws Exception {
+  void recognizesSameSeriesRegardlessOfSpacingAndLabelOrder() throws Exception {
     String one = SENT_FAILURES + "{To=\"a\",x=\"1\"} 1\n";
     for (String same :
         new String[] {
@@ -673,7 +683,9 @@ class MetricsParserTest {
         .containsExactly(entry("a", 1.0));
   }
 
-  /** A body of one repeated text. */
+  /**
+   * Returns a stream that starts with the prefix and then repeats the text forever.
+   */
   private static InputStream endless(String prefix, String text) {
     byte[] first = prefix.getBytes(StandardCharsets.UTF_8);
     byte[] then = text.getBytes(StandardCharsets.UTF_8);
@@ -691,7 +703,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldGiveUpOnALineWithoutEnd() {
+  void rejectsEndlessLine() {
     SourceException fault = fault(endless(LEADER, "a"));
     assertThat(fault.kind()).isEqualTo(Kind.TOO_LARGE);
     assertThat(fault).hasMessageContaining("16 MiB");
@@ -704,7 +716,7 @@ class MetricsParserTest {
         "{\"" + SENT_FAILURES + "\",To=\"%s\"} 1",
         "# TYPE " + SENT_FAILURES + " counter%s"
       })
-  void shouldGiveUpOnALineOfAWantedFamilyThatIsTooLong(String line) {
+  void rejectsOverlongLineOfWantedFamily(String line) {
     SourceException fault = fault(LEADER + line.formatted("x".repeat(70_000)) + "\n");
     assertThat(fault.kind()).isEqualTo(Kind.TOO_LARGE);
     assertThat(fault)
@@ -712,14 +724,14 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldGiveUpOnAPageWithoutEnd() {
+  void rejectsEndlessPage() {
     SourceException fault = fault(endless(LEADER, "# again and again\n"));
     assertThat(fault.kind()).isEqualTo(Kind.TOO_LARGE);
     assertThat(fault).hasMessageContaining("16 MiB");
   }
 
   @Test
-  void shouldGiveUpOnTooManySeries() {
+  void rejectsTooManySeries() {
     StringBuilder page = new StringBuilder(LEADER);
     for (int i = 0; i < 20_000; i++) {
       page.append(SENT_FAILURES).append("{To=\"").append(i).append("\"} 1\n");
@@ -730,7 +742,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldGiveUpOnTooMuchLabelText() {
+  void rejectsTooMuchLabelText() {
     String filler = "x".repeat(1000);
     StringBuilder page = new StringBuilder(LEADER);
     for (int i = 0; i < 1000; i++) {
@@ -740,7 +752,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldGiveUpOnLabelsBeyondMeasure() {
+  void rejectsOverlongLabelValueAndTooManyLabels() {
     assertThat(fault(LEADER + SENT_FAILURES + "{To=\"" + "x".repeat(1025) + "\"} 1\n"))
         .hasMessageContaining("more than 1024 characters");
     StringBuilder labels = new StringBuilder();
@@ -752,8 +764,9 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldNotSlowDownWhereLabelsCollide() throws Exception {
-    // In Java, "Aa" and "BB" have the same hash, and so have all sequences of them.
+  void staysFastWhenLabelHashesCollide() throws Exception {
+    // In Java, "Aa" and "BB" have the same hash code, so all equally long sequences of them
+    // collide.
     StringBuilder page = new StringBuilder(LEADER);
     for (int i = 0; i < 4_096; i++) {
       page.append(SENT_FAILURES).append("{To=\"");
@@ -766,7 +779,7 @@ class MetricsParserTest {
   }
 
   @Test
-  void shouldPassOnWhatTheConnectionSays() {
+  void propagatesIoException() {
     InputStream broken =
         new InputStream() {
           @Override

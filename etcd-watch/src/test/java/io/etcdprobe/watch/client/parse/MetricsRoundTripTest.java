@@ -15,13 +15,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** A page that is written by the format's rules is read back unchanged, in whatever layout. */
+/**
+ * Tests that a valid metrics page is parsed back unchanged, regardless of its layout.
+ */
 class MetricsRoundTripTest {
 
   private static final MetricsParser PARSER =
       new MetricsParser(Set.of("etcd_server_value", "etcd_labelled", "etcd_histogram"));
 
-  /** The layout of a page. */
+  /**
+   * The line ending, whitespace and other formatting choices of a metrics page.
+   */
   record Layout(String lineEnd, String timestamp, String blank, boolean types, int chunk) {}
 
   @Provide
@@ -74,7 +78,7 @@ class MetricsRoundTripTest {
   }
 
   @Property(tries = 300)
-  void shouldReadBackWhatWasRendered(
+  void parsesRenderedMetricsUnchanged(
       @ForAll("values") double value,
       @ForAll("series") Map<String, Double> series,
       @ForAll("buckets") Map<Double, Long> buckets,
@@ -141,7 +145,9 @@ class MetricsRoundTripTest {
     return label.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
   }
 
-  /** A page that comes a few bytes at a time, as from a network. */
+  /**
+   * Returns a stream that delivers the page a few bytes at a time, as a network does.
+   */
   private static InputStream inChunks(String page, int chunk) {
     return new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8)) {
       @Override

@@ -24,10 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a sidecar says of its cluster. That it reads what a real one writes is tested with one. */
+/**
+ * Tests parsing of a sidecar's cluster report. The output of a real sidecar is tested separately.
+ */
 public class VerdictParserTest {
 
-  /** A page with every field that is read, and one that is not known. */
+  /**
+   * Returns a report with every field that the parser reads, plus one unknown field.
+   */
   public static String page() {
     return """
     {"schema":"etcd-probe/sidecar/v1","member":"m1","novel":[1,{"a":null}],
@@ -53,7 +57,7 @@ public class VerdictParserTest {
   }
 
   @Test
-  void shouldReadEverythingThatIsSaidOfTheCluster() throws Exception {
+  void parsesAllReportFields() throws Exception {
     assertThat(parse(page()))
         .isEqualTo(
             new SidecarVerdict(
@@ -121,7 +125,7 @@ public class VerdictParserTest {
         "2026-12-18T19:00:00.250Z|yesterday|is not from",
         "\"members\":|\"membres\":|is not from"
       })
-  void shouldSayInOneLineThatItCannotReadIt(String part, String other, String reason) {
+  void rejectsInvalidReportWithOneLineMessage(String part, String other, String reason) {
     String page = page().replace(part, other);
     assertThat(page).isNotEqualTo(page());
 
@@ -131,7 +135,7 @@ public class VerdictParserTest {
   }
 
   @Test
-  void shouldRefuseAPageThatWasCutOffAnywhere() {
+  void rejectsReportTruncatedAtAnyPosition() {
     String page = page().strip();
     for (int end = 0; end < page.length(); end++) {
       String cut = page.substring(0, end);
@@ -140,7 +144,7 @@ public class VerdictParserTest {
   }
 
   @Test
-  void shouldGiveUpOnAPageBeyondMeasure() {
+  void rejectsOversizedReport() {
     String page = page().replace("\"novel\":[1,", "\"novel\":[1," + "0,".repeat(3 << 20));
 
     assertThat(catchThrowable(() -> parse(page))).isInstanceOf(SourceException.class);

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What flags, environment and configuration file say, with etcd's precedence. */
+/**
+ * Tests that flags, environment variables and the configuration file are read with etcd's precedence.
+ */
 class StartSettingsTest {
 
   private static List<String> words(String commandLine) {
@@ -29,7 +31,7 @@ class StartSettingsTest {
   }
 
   @Test
-  void shouldReadFlagsInEveryFormOfGo() {
+  void parsesEveryGoFlagSyntax() {
     assertThat(of("etcd --heartbeat-interval=150 --election-timeout=1500"))
         .isEqualTo(timing(150, 1500));
     assertThat(of("etcd --heartbeat-interval 150 --name a --election-timeout 1500"))
@@ -39,7 +41,7 @@ class StartSettingsTest {
   }
 
   @Test
-  void shouldTakeTheDefaultForTheOneThatIsNotGiven() {
+  void usesDefaultForMissingTimingFlag() {
     assertThat(of("etcd --election-timeout=5000")).isEqualTo(timing(100, 5000));
     assertThat(of("etcd --heartbeat-interval=200")).isEqualTo(timing(200, 1000));
   }
@@ -60,18 +62,18 @@ class StartSettingsTest {
     "etcd --config-file=/etc/etcd.yaml --unsafe-no-fsync, false",
     "etcd, false"
   })
-  void shouldTellAMemberThatMakesNothingDurable(String commandLine, boolean unsafe) {
+  void detectsUnsafeNoFsync(String commandLine, boolean unsafe) {
     assertThat(StartSettings.of(words(commandLine)).reading().unsafe()).isEqualTo(unsafe);
   }
 
   @Test
-  void shouldTakeTheLastOfSeveral() {
+  void usesLastValueOfRepeatedFlag() {
     assertThat(of("etcd --election-timeout=5000 --election-timeout 2000"))
         .isEqualTo(timing(100, 2000));
   }
 
   @Test
-  void shouldNotTakeOtherArgumentsForTheFlags() {
+  void ignoresArgumentsThatOnlyResembleFlags() {
     assertThat(
             of(
                 "etcd --election-timeouts=5000 election-timeout=5000 ---election-timeout=5000"
@@ -80,7 +82,7 @@ class StartSettingsTest {
   }
 
   @Test
-  void shouldNotTellFromALineThatDoesNot() {
+  void returnsNoTimingWhenFlagsAreMissingOrInvalid() {
     assertThat(StartSettings.of(List.of()).reading().timing()).isNull();
     assertThat(of("etcd --name a")).as("the environment may tell").isNull();
     assertThat(of("etcd --config-file=/etc/etcd.yaml --election-timeout=5000")).isNull();
@@ -94,9 +96,11 @@ class StartSettingsTest {
     assertThat(of("etcd --heartbeat-interval=0")).isNull();
   }
 
-  /** As kubespray and OpenShift start members. */
+  /**
+   * Kubespray and OpenShift configure members through environment variables.
+   */
   @Test
-  void shouldReadTheEnvironmentAfterTheFlags() {
+  void readsEnvironmentButPrefersFlags() {
     Map<String, String> environment =
         Map.of(
             "ETCD_HEARTBEAT_INTERVAL", "250",
@@ -115,9 +119,11 @@ class StartSettingsTest {
         .isEqualTo(timing(500, 5000));
   }
 
-  /** Nothing else can set it, so it has etcd's defaults for certain. */
+  /**
+   * With no flags, variables or configuration file, the member must be using etcd's defaults.
+   */
   @Test
-  void shouldKnowTheDefaultsOfAMemberThatSetsNothing() {
+  void usesDefaultsWhenNothingIsSet() {
     StartSettings settings = StartSettings.of(List.of("etcd"), Map.of());
 
     assertThat(settings.reading().timing()).isEqualTo(ElectionTiming.DEFAULT);
@@ -126,7 +132,7 @@ class StartSettingsTest {
   }
 
   @Test
-  void shouldKnowWhichFileCounts() {
+  void prefersConfigFileFlagOverVariable() {
     Map<String, String> environment = Map.of("ETCD_CONFIG_FILE", "/b");
 
     assertThat(StartSettings.configFile(words("etcd --config-file=/a"), environment))
@@ -136,7 +142,7 @@ class StartSettingsTest {
   }
 
   @Test
-  void shouldReadAFileAsRke2WritesIt() {
+  void readsRke2ConfigFile() {
     StartSettings settings =
         StartSettings.ofFile(
             Map.of(
@@ -160,14 +166,14 @@ class StartSettingsTest {
     "unix://socket, https://127.0.0.1:2379, 0",
     "'', https://127.0.0.1:2379, 0"
   })
-  void shouldFitAnEndpoint(String urls, String endpoint, int fits) {
+  void scoresEndpointAgainstListenUrls(String urls, String endpoint, int fits) {
     assertThat(
             StartSettings.ofFile(Map.of("listen-client-urls", urls)).fits(ClientUrl.of(endpoint)))
         .isEqualTo(fits);
   }
 
   @Test
-  void shouldAskAWildcardAddressOnThisMachine() {
+  void replacesWildcardAddressWithLoopback() {
     assertThat(
             StartSettings.of(words("etcd --listen-metrics-urls=nonsense,http://0.0.0.0:2381"))
                 .http())

@@ -9,14 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
- * What a Prometheus has of a cluster of three members for 20 minutes. The first one leads. After
- * ten minutes its disk stalls, and the second one leads. Immutable.
+ * Generates 20 minutes of Prometheus data for a cluster of three members. The first member is the leader. After ten minutes its disk stalls, and the second member takes over. This record is immutable.
  *
- * @param labels of each member's target
- * @param stepSeconds between two scrapes
- * @param stalls whether the disk stalls at all
- * @param scraped by the member's number and the second
- * @param kept by the metric's name
+ * @param labels the target labels of each member
+ * @param stepSeconds the scrape interval, in seconds
+ * @param stalls whether the disk stall happens
+ * @param scraped decides by member number and second whether a scrape exists
+ * @param kept decides by name whether a metric is included
  */
 record ScrapedCluster(
     List<Map<String, String>> labels,
@@ -30,10 +29,14 @@ record ScrapedCluster(
   static final char DEFAULTS = 'D';
   private static final int STALL = 605;
 
-  /** A series with its samples, by the time in seconds since the epoch. */
+  /**
+   * Holds a series and its samples, keyed by time in seconds since the epoch.
+   */
   record Series(String name, Map<String, String> labels, Map<Long, Double> samples) {}
 
-  /** One whose members have an identifier that begins with the digit. */
+  /**
+   * Creates a cluster with a disk stall and a complete scrape every 15s.
+   */
   static ScrapedCluster of(List<Map<String, String>> labels) {
     return new ScrapedCluster(labels, 15, true, (member, second) -> true, name -> true);
   }
@@ -56,10 +59,9 @@ record ScrapedCluster(
   }
 
   /**
-   * All its series.
+   * Returns all series of the cluster.
    *
-   * @param cluster differs from those of other clusters; {@link #DEFAULTS} for one member that was
-   *     started with etcd's defaults
+   * @param cluster the first character of the member IDs, unique per cluster, or {@link #DEFAULTS} for a single member that was started with etcd's defaults
    */
   List<Series> series(char cluster) {
     List<Series> all = new ArrayList<>();
@@ -101,7 +103,9 @@ record ScrapedCluster(
     return cluster == DEFAULTS ? "8e9e05c52164694d" : "" + cluster + member + "e7b1c2d3f4a5b6";
   }
 
-  /** Ten each second take up to 2 ms; those of the stall between 2 and 4 s. */
+  /**
+   * Adds the WAL fsync histogram. There are ten fdatasyncs per second of up to 2ms, and those during the stall take 2s to 4s.
+   */
   private void fdatasyncs(List<Series> all, int member) {
     String name = "etcd_disk_wal_fsync_duration_seconds";
     int slow = stalls && member == 0 ? 3 : 0;

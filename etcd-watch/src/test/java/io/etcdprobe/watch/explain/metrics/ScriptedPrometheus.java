@@ -17,17 +17,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Answers range selectors as a Prometheus does, or refuses them as others do. */
+/**
+ * A fake Prometheus server that evaluates range selectors. It can also reject queries, as some compatible servers do.
+ */
 final class ScriptedPrometheus implements AutoCloseable {
 
   private static final Pattern QUERY = Pattern.compile("(\\w*)\\{(.*)}\\[(\\d+)s]");
   private static final Pattern MATCHER =
       Pattern.compile("(\\w+)(=~|=)\"((?:[^\"\\\\]|\\\\.)*)\",?");
 
-  /** An answer that is not the usual one. */
+  /**
+   * Holds the status code and body of an HTTP response.
+   */
   record Answer(int status, String body) {}
 
-  /** Says how a server answers a question; null for the usual answer. */
+  /**
+   * Overrides the server's response to a query, or returns null to keep the normal response.
+   */
   interface Habit {
     Answer to(String query, int seconds);
   }
@@ -50,7 +56,9 @@ final class ScriptedPrometheus implements AutoCloseable {
     this(series, (query, seconds) -> null);
   }
 
-  /** Further fields of each answer, such as {@code "warnings":["x"],}. */
+  /**
+   * Adds JSON fields to every response, such as {@code "warnings":["x"],}.
+   */
   ScriptedPrometheus saying(String fields) {
     extra = fields;
     return this;

@@ -37,7 +37,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many clusters of three members that follow a script, by a clock that the test moves. */
+/**
+ * Tests a fleet of scripted three-member clusters, using a fake clock.
+ */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class FleetTest {
 
@@ -52,7 +54,9 @@ class FleetTest {
   private final Fleet fleet =
       Fleet.start(clock, ROUND, sharedLimits, this::open, this::sidecar, ignored -> {});
 
-  /** What the sidecars report; null if none listens. */
+  /**
+   * The report that the sidecars return, or null if no sidecar is listening.
+   */
   private @Nullable WatchReport ofSidecars;
 
   @AfterEach
@@ -137,19 +141,20 @@ class FleetTest {
   }
 
   @Test
-  void shouldJudgeAllAndAskEachOnceInARound() {
+  void evaluatesAllClustersAndPollsEachOncePerRound() {
     follow(0, 4);
     seconds(20);
     int before = questions(0, 4);
     seconds(60);
 
     assertThat(fleet.report().count(WatchStatus.OK)).isEqualTo(4);
-    // Four rounds of two to eight questions to 12 members, and a pulse each second.
+    // Each of the 12 members gets four rounds of two to eight requests, plus one linearizable read
+    // per second.
     assertThat(questions(0, 4) - before).isBetween(12 * (60 + 4), 12 * (60 + 4 * 8));
   }
 
   @Test
-  void shouldNameTheLeaderThatHangsWithinSeconds() {
+  void reportsHangingLeaderWithinSeconds() {
     follow(0, 5);
     seconds(32);
     member("c3", "1").hangs = true;
@@ -166,9 +171,11 @@ class FleetTest {
     assertThat(found("c3")).isEmpty();
   }
 
-  /** Another machine's processes are only seen there. */
+  /**
+   * Only a member's sidecar can see the processes on that member's machine.
+   */
   @Test
-  void shouldAskTheSidecarOfAMemberWhoUsesItsDisk() {
+  void queriesSidecarForProcessesThatUseAStalledDisk() {
     Contributor backup =
         new Contributor(
             Use.DISK_WRITES,
@@ -214,7 +221,7 @@ class FleetTest {
   }
 
   @Test
-  void shouldSayThatASidecarDoesNotAnswer() {
+  void reportsUnresponsiveSidecar() {
     follow(0, 2);
     seconds(35);
     member("c1", "2").stall(1.2);
@@ -225,7 +232,9 @@ class FleetTest {
     assertThat(cluster.trouble()).isEqualTo("the sidecar of m2: no sidecar listens there");
   }
 
-  /** What goes wrong with a member. */
+  /**
+   * The faults that a test can inject into a member.
+   */
   private enum Fault {
     LEADER_HANGS("1", member -> member.hangs = true),
     FOLLOWER_HANGS("2", member -> member.hangs = true),
@@ -244,15 +253,15 @@ class FleetTest {
   }
 
   /**
-   * The faults begin three seconds after a round. Among many, a first sign is looked for each
-   * second, and the rest is asked for only then.
+   * The faults start 3s after a round. A fleet checks for a first symptom every second, and requests the remaining data only after it sees one.
    */
   @Test
-  void shouldNameEachFaultAboutAsSoonAsAWatchOfItsOwn() {
+  void detectsEachFaultAlmostAsFastAsADedicatedWatch() {
     fleet.follow(Stream.of(Fault.values()).map(fault -> plan(fault.name())).toList());
     Map<Fault, Watch> watches = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
-      // A sidecar relies on the other members' own sidecars, so this one is on the faulty member.
+      // A sidecar leaves the other members to their own sidecars, so run this one on the faulty
+      // member.
       List<URI> endpoints = new ArrayList<>(plan("own-" + fault).endpoints());
       Collections.rotate(endpoints, 1 - Integer.parseInt(fault.member));
       watches.put(fault, LoneWatch.start(clock, endpoints, this::source));
@@ -290,7 +299,7 @@ class FleetTest {
   }
 
   @Test
-  void shouldNotLetClustersThatHangKeepTheOthersWaiting() {
+  void hangingClustersDoNotDelayOtherClusters() {
     follow(0, 14);
     seconds(20);
     int before = questions(7, 14);
@@ -313,9 +322,11 @@ class FleetTest {
         .isLessThan(FULL_RATE * 60 * 3 * 4 + 3 * 10);
   }
 
-  /** Only so many can be looked at closely. */
+  /**
+   * Only a limited number of clusters can be polled every second.
+   */
   @Test
-  void shouldFindEachMemberThatIsDownInMoreClustersThanItLooksAtClosely() {
+  void detectsDownMembersInMoreClustersThanCanBePolledAtFullRate() {
     int clusters = 2 * FULL_RATE;
     follow(0, clusters);
     seconds(20);
@@ -329,9 +340,11 @@ class FleetTest {
     }
   }
 
-  /** All answers are late then, and no member is to blame. */
+  /**
+   * When the probe itself is paused, all responses are late although no member is at fault.
+   */
   @Test
-  void shouldNotLookCloselyBecauseItStoodStillItself() {
+  void doesNotPollFasterAfterProbeItselfWasPaused() {
     follow(0, 3);
     for (ScriptedMember member : members.values()) {
       member.takes = 80_000_000;
@@ -348,7 +361,7 @@ class FleetTest {
   }
 
   @Test
-  void shouldGoOnWithTheOthersAfterADefectInOne() {
+  void keepsMonitoringOtherClustersAfterExceptionInOne() {
     fleet.follow(List.of(plan("defect"), plan("c1"), plan("c2")));
     seconds(40);
 
@@ -357,7 +370,7 @@ class FleetTest {
   }
 
   @Test
-  void shouldFollowTheListOfClusters() {
+  void startsAndStopsWatchesWhenClusterListChanges() {
     follow(0, 3);
     seconds(20);
     for (int from = 1; from < 6; from++) {

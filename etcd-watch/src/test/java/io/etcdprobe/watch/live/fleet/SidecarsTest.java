@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The sidecars of a cluster of two members, by a clock that the test moves. */
+/**
+ * Tests the sidecar queries for a two-member cluster, using a fake clock.
+ */
 class SidecarsTest {
 
   private static final long HOUR = 3600_000_000_000L;
@@ -49,7 +51,9 @@ class SidecarsTest {
           clock,
           this::answer);
 
-  /** What each sidecar finds; null if none answers. */
+  /**
+   * The findings that each sidecar returns, or null if no sidecar responds.
+   */
   private @Nullable List<Finding> found;
 
   private SourceException fault = REFUSED;
@@ -88,7 +92,9 @@ class SidecarsTest {
         null);
   }
 
-  /** The report with these findings after the sidecars have answered. */
+  /**
+   * Returns a report with these findings, after the sidecars' responses have been added to it.
+   */
   private WatchReport completed(Finding... findings) {
     WatchReport report =
         new WatchReport(
@@ -106,7 +112,7 @@ class SidecarsTest {
   }
 
   @Test
-  void dropsTheNameWhenTheSidecarStopsResponding() {
+  void stopsNamingTheProcessWhenSidecarStopsResponding() {
     Finding slow = finding("m2", Cause.DISK_SLOW, Severity.WARNING, clock.instant());
     Finding stall = finding("m2", Cause.DISK_STALL, Severity.WARNING, clock.instant());
     Contributor tar =
@@ -124,7 +130,7 @@ class SidecarsTest {
   }
 
   @Test
-  void shouldReportASilentSidecarOnlyIfItsMemberNeedsAction() {
+  void reportsUnresponsiveSidecarOnlyIfItsMemberNeedsAction() {
     Finding remark = finding("m1", Cause.DISK_SLOW, Severity.INFO, clock.instant());
     Finding stall = finding("m2", Cause.DISK_STALL, Severity.WARNING, clock.instant());
 
@@ -133,9 +139,11 @@ class SidecarsTest {
         .isEqualTo("the sidecar of m2: no sidecar listens there");
   }
 
-  /** A fleet has no option for it, unlike {@code watch --sidecar}. */
+  /**
+   * Unlike {@code watch --sidecar}, a fleet has no option for a sidecar password.
+   */
   @Test
-  void shouldSayThatAFleetSendsNoPassword() {
+  void explainsThatAFleetSendsNoPassword() {
     fault = new SourceException(Kind.UNAUTHENTICATED, "give --user and --password-file");
     Finding stall = finding("m2", Cause.DISK_STALL, Severity.WARNING, clock.instant());
 

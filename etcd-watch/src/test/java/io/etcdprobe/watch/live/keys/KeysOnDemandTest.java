@@ -78,7 +78,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldNameTheKeyBeforeTheFindingBegins() {
+  void addsKeyFromSampleTakenBeforeFindingIsReported() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(3 * SECOND);
 
@@ -96,7 +96,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldLetANewFindingWaitForTheKeysUnlessItIsCritical() {
+  void delaysNewFindingUntilKeysAreSampledUnlessCritical() {
     Finding fresh = growing(now(), 1.6e6);
     Finding critical =
         new Finding("m2", Cause.QUOTA, Severity.CRITICAL, now(), "full", List.of(), "");
@@ -111,7 +111,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldLetAFindingBeginIfTheWatchHangs() {
+  void reportsFindingWithoutKeysWhenWatchHangs() {
     hangs = true;
     Finding fresh =
         new Finding("m1", Cause.QUOTA, Severity.WARNING, now(), "it grows", List.of(), "");
@@ -124,7 +124,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldNameNoKeysInOtherFindings() {
+  void addsNoKeysToUnrelatedFindings() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(3 * SECOND);
 
@@ -137,7 +137,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldWatchOnlyOnDemandAndAtMostEachFiveMinutes() {
+  void samplesOnlyOnDemandAndAtMostEveryFiveMinutes() {
     for (int second = 0; second < 100; second++) {
       keys.look(Set.of(Cause.DISK_SLOW), MEMBER);
       clock.run(SECOND);
@@ -152,7 +152,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldRememberWhatWasWrittenBeforeTheQuotaWasReached() {
+  void remembersKeysWrittenBeforeQuotaWasReached() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(TimeUnit.MINUTES.toNanos(6));
     assertThat(texts(QUOTA).getFirst()).contains("Most written: configmaps/");
@@ -167,7 +167,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void namesNoKeysThatWriteFarLessThanTheGrowth() {
+  void namesNoKeysWhenTheirWritesAreFarBelowTheGrowth() {
     valueBytes = 2600; // 13 kB/s
     Finding growing = growing(now(), 454_000);
     for (int second = 0; second < 200; second++) {
@@ -179,7 +179,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void namesNoKeysWithoutAMeasuredGrowth() {
+  void namesNoKeysWithoutMeasuredGrowth() {
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(3 * SECOND);
 
@@ -187,7 +187,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void replacesASampleFromBeforeTheGrowth() {
+  void replacesSampleTakenBeforeGrowthStarted() {
     keys.look(Set.of(Cause.OVERLOAD), MEMBER);
     clock.run(100 * SECOND);
     written = "/registry/configmaps/shop/flood";
@@ -199,7 +199,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void namesNoKeysFromBeforeAnOverload() {
+  void ignoresSampleTakenBeforeOverloadStarted() {
     Finding first = new Finding("m1", Cause.OVERLOAD, Severity.WARNING, now(), "a", List.of(), "");
     keys.look(Set.of(Cause.OVERLOAD), MEMBER);
     clock.run(100 * SECOND);
@@ -210,7 +210,7 @@ class KeysOnDemandTest {
   }
 
   @Test
-  void shouldSayThatItMayNotLook() {
+  void advisesGrantingReadPermissionWhenWatchIsDenied() {
     refuses = true;
     keys.look(Set.of(Cause.QUOTA), MEMBER);
     clock.run(SECOND);

@@ -11,13 +11,13 @@ class ClockJumpDetectorTest {
   private final ClockJumpDetector clock = new ClockJumpDetector();
 
   @Test
-  void shouldTakeAnyDistanceBetweenTheClocksForNoJump() {
+  void doesNotTreatConstantOffsetAsAJump() {
     assertThat(clock.look(-7 * SECOND, 1_700_000_000 * SECOND)).isZero();
     assertThat(clock.look(-6 * SECOND, 1_700_000_001 * SECOND)).isZero();
   }
 
   @Test
-  void shouldRememberAJumpForAMinute() {
+  void remembersJumpForOneMinute() {
     clock.look(0, 100 * SECOND);
 
     assertThat(clock.look(SECOND, 91 * SECOND)).isEqualTo(-10 * SECOND);
@@ -26,9 +26,9 @@ class ClockJumpDetectorTest {
   }
 
   @Test
-  void shouldNotTakeTheSlewOfAClockForAJump() {
+  void doesNotTreatClockSlewAsAJump() {
     for (long second = 0; second < 3600; second++) {
-      // Twice the kernel's fastest slew, which is 500 millionths.
+      // This is twice the kernel's maximum slew rate of 500 ppm.
       assertThat(clock.look(second * SECOND, second * (SECOND + 1_000_000))).isZero();
     }
   }

@@ -16,7 +16,9 @@ class DailyStallsTest {
 
   private static final long SECOND = 1_000_000_000L;
 
-  /** All fdatasyncs so far; each took 1 ms. */
+  /**
+   * Returns a reading with the given total number of fdatasyncs, each of which took 1ms.
+   */
   private static ReadResult<MetricsReading> reading(long second, long fdatasyncs) {
     double[] bounds = {0.001, Double.POSITIVE_INFINITY};
     Buckets buckets = Buckets.of(bounds, new long[] {fdatasyncs, fdatasyncs}, fdatasyncs / 1e3);
@@ -32,7 +34,7 @@ class DailyStallsTest {
   }
 
   @Test
-  void shouldPassOnNoFdatasyncsOfAnOutageOfUnknownTime() {
+  void omitsFdatasyncsCountedDuringALongOutage() {
     List<Long> passedOn = new ArrayList<>();
     DailyStalls stalls =
         new DailyStalls(SECOND / 10, (fsyncs, longest) -> passedOn.add(fsyncs.count()));

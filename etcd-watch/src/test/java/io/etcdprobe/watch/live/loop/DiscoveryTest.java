@@ -27,7 +27,7 @@ class DiscoveryTest {
   private long now = Long.MAX_VALUE - 1;
 
   @Test
-  void shouldWatchWhoJoinedUntilItLeft() {
+  void watchesJoinedMemberUntilItLeaves() {
     follow(member("a", "http://10.0.0.1:2379"), member("b", "http://10.0.0.2:2379"));
     assertThat(found()).containsExactly("http://10.0.0.2:2379");
 
@@ -39,7 +39,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void shouldGoWithAMemberThatMoved() {
+  void followsMemberToItsNewUrl() {
     follow(member("a", "http://10.0.0.1:2379"), member("b", "http://10.0.0.2:2379"));
     ids.put(URI.create("http://10.0.0.2:2379"), "b");
 
@@ -49,7 +49,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void shouldStayWithAMemberThatNamesItsAddressOtherwise() {
+  void keepsEndpointWhenOnlyUrlOrderOrTrailingSlashChanges() {
     follow(member("a"), member("b", "http://10.0.0.2:2379/", "http://b:2379"));
     ids.put(URI.create("http://10.0.0.2:2379/"), "b");
 
@@ -59,7 +59,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void shouldStayAtAnAddressWhoseMemberWasReplaced() {
+  void keepsEndpointWhenItsMemberIsReplaced() {
     follow(member("a"), member("b", "http://10.0.0.2:2379"));
     ids.put(URI.create("http://10.0.0.2:2379"), "b");
 
@@ -69,7 +69,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void shouldLeaveAnAddressThatLeadsToAnotherMemberAloneForAWhile() {
+  void temporarilyAvoidsAddressThatLeadsToAnotherMember() {
     MemberInfo lost = member("b", "http://localhost:2379");
     MemberInfo first = member("a", "http://10.0.0.1:2379");
     follow(first, lost);
@@ -86,7 +86,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void shouldWatchOnceWhatSeveralNameAlike() {
+  void watchesSharedUrlOnlyOnce() {
     follow(member("a"), member("b", "http://lb:2379"), member("c", "http://lb:2379"));
     assertThat(found()).containsExactly("http://lb:2379");
 
@@ -95,9 +95,11 @@ class DiscoveryTest {
     assertThat(found()).containsExactly("http://lb:2379");
   }
 
-  /** As members do that were started with the address of an example. */
+  /**
+   * This happens when all members are started with an address copied from an example.
+   */
   @Test
-  void shouldSayWhoIsNotWatchedIfAllHaveTheAddressOfTheOneThatIs() {
+  void reportsUnwatchedMemberWhenAllAdvertiseTheSameUrl() {
     String same = GIVEN.toString();
     List<MemberInfo> listed = List.of(member("a", same), member("b", same));
     follow(listed.toArray(MemberInfo[]::new));
@@ -111,9 +113,11 @@ class DiscoveryTest {
         });
   }
 
-  /** A password would go there in clear text. */
+  /**
+   * Connecting to an unencrypted URL would send the password in clear text.
+   */
   @Test
-  void shouldAskNobodyInClearTextUnlessAnEndpointIsGivenSo() {
+  void skipsUnencryptedUrlsUnlessAConfiguredEndpointIsUnencrypted() {
     URI secure = URI.create("https://10.0.0.1:2379");
     URI plain = URI.create("http://10.0.0.9:2379");
     List<MemberInfo> listed =
@@ -156,18 +160,17 @@ class DiscoveryTest {
         "",
         "not a url"
       })
-  void shouldPassOverWhatCannotBeAsked(String url) {
+  void skipsUnusableUrls(String url) {
     follow(member("b", url), member("c", url, "https://10.0.0.3:2379"));
 
     assertThat(found()).containsExactly("https://10.0.0.3:2379");
   }
 
   /**
-   * Whatever members do, and whichever member is met at an address: discovery settles, and the
-   * given endpoints stay.
+   * Checks with random member lists and random members at each address that discovery converges and keeps the configured endpoints.
    */
   @Test
-  void shouldSettle() {
+  void convergesForRandomMemberLists() {
     SplittableRandom random = new SplittableRandom(7);
     for (int round = 0; round < 2000; round++) {
       MemberInfo[] listed = new MemberInfo[1 + random.nextInt(4)];

@@ -21,7 +21,7 @@ class HistoryTest {
     "1000,500,16",
     "5,0,0"
   })
-  void shouldKeepWhatIsYoungButNotTooManyNorTooFew(int step, int added, int kept) {
+  void dropsOldResultsWithinMinimumAndMaximumSize(int step, int added, int kept) {
     History<Integer> history = new History<>(100, 300);
     for (int i = 0; i < added; i++) {
       history.add(ReadResult.answered((long) i * step, (long) i * step, i));
@@ -32,7 +32,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldRememberTheLastAnswerHoweverLongNoneCame() {
+  void remembersLastResponseAfterManyFailures() {
     History<String> history = new History<>(20, 300);
     assertThat(history.last()).isNull();
     history.add(ReadResult.answered(0, 0, "answer"));

@@ -32,7 +32,9 @@ class KubernetesSamplerTest {
   private final KubernetesSampler sampler =
       new KubernetesSampler(clock, host -> List.of(InetAddress.ofLiteral("fd00::3")));
 
-  /** All advertise a load balancer too. */
+  /**
+   * The member list, in which every member also advertises a shared load balancer address.
+   */
   private final List<MemberInfo> listed =
       List.of(
           info("1", "https://10.0.0.1:2379", "https://192.168.0.1:2380"),
@@ -59,7 +61,7 @@ class KubernetesSamplerTest {
   }
 
   @Test
-  void findsTheMemberOnEachApiServersNode() {
+  void findsMemberOnEachApiServerNode() {
     member.apiServers = keys("10.0.0.1", "10.0.0.2", "fd00::3", "10.0.0.100", "10.9.9.9", "junk");
 
     assertThat(seconds(1, false).nodes())
@@ -85,7 +87,7 @@ class KubernetesSamplerTest {
   }
 
   @Test
-  void knowsNothingWithoutPermission() {
+  void reportsNoKubernetesDataWithoutPermission() {
     KubernetesReadings readings = seconds(1, false);
 
     assertThat(readings.served()).isFalse();
@@ -94,7 +96,7 @@ class KubernetesSamplerTest {
 
   @ParameterizedTest
   @CsvSource({"true, false, 12", "true, true, 120", "false, false, 2", "false, true, 2"})
-  void readsOftenOnlyOnDemand(boolean kubernetes, boolean onDemand, int reads) {
+  void pollsEverySecondOnlyOnDemandInAKubernetesCluster(boolean kubernetes, boolean onDemand, int reads) {
     member.apiServers = kubernetes ? keys("10.0.0.1") : keys();
 
     seconds(120, onDemand);

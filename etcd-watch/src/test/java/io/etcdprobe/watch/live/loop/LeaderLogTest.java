@@ -16,10 +16,10 @@ class LeaderLogTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final LeaderLog log = new LeaderLog();
-  private long now = Long.MAX_VALUE - 30 * SECOND; // it may begin anywhere, and wrap
+  private long now = Long.MAX_VALUE - 30 * SECOND; // The clock may start anywhere and overflow.
 
   @Test
-  void shouldCountEachChangeOnceWhoeverTellsOfIt() {
+  void countsEachChangeOnceEvenIfSeveralMembersReportIt() {
     assertThat(see("a", 4)).as("the first leader").isFalse();
     assertThat(see("0", 5)).as("an election").isFalse();
     assertThat(see("b", 5)).isTrue();
@@ -34,7 +34,7 @@ class LeaderLogTest {
   }
 
   @Test
-  void shouldNotBeLedBackByWhoIsBehind() {
+  void ignoresOldLeaderReportedByLaggingMember() {
     see("a", 800);
     see("b", 801);
     for (int second = 0; second < 300; second++) {
@@ -45,7 +45,7 @@ class LeaderLogTest {
   }
 
   @Test
-  void shouldCountOnAfterARestoreFromASnapshot() {
+  void keepsCountingAfterRestoreFromSnapshot() {
     see("a", 800);
     see("b", 801);
 
@@ -61,7 +61,7 @@ class LeaderLogTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void findsAMoveByTheVoteAndTheRequestInEitherOrder(boolean requestFirst) {
+  void detectsPlannedMoveFromVoteAndRequestInEitherOrder(boolean requestFirst) {
     leadsWithoutRequests();
     if (requestFirst) {
       requests("a", 1, 1);
@@ -74,7 +74,9 @@ class LeaderLogTest {
     assertThat(log.moveCount()).isEqualTo(1);
   }
 
-  /** The request succeeds if it names the leader, or if its target wins an ordinary election. */
+  /**
+   * A MoveLeader request also succeeds if it names the current leader, or if its target wins an ordinary election.
+   */
   @Test
   void countsAnElectionIfThePreviousLeaderDidNotVote() {
     leadsWithoutRequests();
@@ -85,7 +87,7 @@ class LeaderLogTest {
   }
 
   @Test
-  void countsAnElectionIfNoRequestSucceededOnThePreviousLeader() {
+  void countsAnElectionIfNoMoveLeaderSucceededOnThePreviousLeader() {
     leadsWithoutRequests();
     requests("b", 1, 0);
     state("a", 5, "b", "b");
@@ -125,7 +127,7 @@ class LeaderLogTest {
   }
 
   @Test
-  void countsAnElectionLongAfterARequest() {
+  void countsAnElectionIfTheMoveLeaderRequestWasLongAgo() {
     leadsWithoutRequests();
     requests("a", 1, 1);
     now += 60 * SECOND;
@@ -135,7 +137,7 @@ class LeaderLogTest {
   }
 
   @Test
-  void excusesOneChangeForEachRequest() {
+  void attributesAtMostOneChangeToEachMoveLeaderRequest() {
     leadsWithoutRequests();
     state("a", 5, "b", "b");
     requests("a", 1, 1);

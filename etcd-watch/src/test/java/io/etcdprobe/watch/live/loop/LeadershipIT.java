@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Planned leader moves and the measured election timeout, on real members. */
+/**
+ * Tests the detection of planned leader moves and the measurement of the election timeout on real members.
+ */
 class LeadershipIT {
 
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -38,14 +40,15 @@ class LeadershipIT {
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
-  void tellsPlannedMovesFromAnElection(EtcdBuild build) throws Exception {
+  void distinguishesPlannedMovesFromAnElection(EtcdBuild build) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3);
         MemberSources sources = new MemberSources(Access.PLAIN, TIMEOUT)) {
       cluster.lead(0);
       List<URI> endpoints = cluster.members().stream().map(EtcdMember::endpoint).toList();
       try (Watch watch = Watch.start(options(endpoints), sources::source, null)) {
         until(watch, "all members respond", _ -> watch.ready());
-        // On a busy machine a move may go unrecognized, so the leadership is moved until one is.
+        // A move may go undetected on a busy machine, so keep moving the leadership until one is
+        // detected.
         AtomicInteger next = new AtomicInteger();
         await("a move is recognized")
             .pollInSameThread()
@@ -60,7 +63,8 @@ class LeadershipIT {
         int leader = next.get() % 3;
         WatchReport.Cluster before = watch.judge().cluster();
 
-        // This request succeeds and moves nothing. It must not excuse the election after it.
+        // This request succeeds without moving the leadership. The election that follows must not
+        // count as a planned move.
         cluster.lead(leader);
         EtcdMember paused = cluster.member(leader);
         paused.halt();
@@ -88,7 +92,7 @@ class LeadershipIT {
   @Concurrent
   @ParameterizedTest
   @MethodSource("builds")
-  void measuresAnElectionTimeoutFromTheEnvironment(EtcdBuild build) throws Exception {
+  void measuresElectionTimeoutSetByEnvironmentVariable(EtcdBuild build) throws Exception {
     build.require();
     String client = "http://127.0.0.1:" + FreePorts.one();
     String peer = "http://127.0.0.1:" + FreePorts.one();

@@ -6,15 +6,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** A watch of one cluster by a clock that the test moves, as the command starts it. */
+/**
+ * Starts a single-cluster watch as the command does, but with a fake clock.
+ */
 public final class LoneWatch {
 
   private LoneWatch() {}
 
   /**
-   * Starts it.
+   * Starts a watch that polls every second.
    *
-   * @param sources the member at an endpoint
+   * @param sources returns the member at an endpoint
    */
   public static Watch start(
       ScriptedClock clock, List<URI> endpoints, Function<URI, MemberSource> sources) {

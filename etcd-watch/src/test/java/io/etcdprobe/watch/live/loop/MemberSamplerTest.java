@@ -38,7 +38,9 @@ class MemberSamplerTest {
 
   private final ScriptedClock clock = new ScriptedClock();
 
-  /** A member that counts the questions it gets. */
+  /**
+   * A fake member that counts the requests it receives.
+   */
   private final class Counting implements UninspectedSource {
 
     private final AtomicInteger raft = new AtomicInteger();
@@ -136,8 +138,7 @@ class MemberSamplerTest {
   }
 
   /**
-   * Returns how many times the raft state is asked for while the status is asked for {@code
-   * questions} times.
+   * Returns the number of Raft state requests that are sent during the given number of status requests.
    */
   private int raftDuring(Counting member, int requestLimiter) {
     return raftDuring(member, member.status, requestLimiter);
@@ -151,7 +152,7 @@ class MemberSamplerTest {
   }
 
   @Test
-  void shouldAskOftenWhatAMemberTakesAloneOnlyWhereTheQuorumIsSlowOrItIsSilent() {
+  void sendsFrequentSerializableReadsOnlyIfQuorumIsSlowOrTheyFail() {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
@@ -175,12 +176,13 @@ class MemberSamplerTest {
   }
 
   @Test
-  void shouldAskForTheStatusOftenOnlyWhereSomethingIsSilent() {
+  void pollsStatusOftenOnlyIfRaftStateOrStatusFails() {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
       sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
-      // The raft state is asked for twice in an interval, the status in every fourth: eight to one.
+      // The Raft state is polled twice per interval and the status every fourth interval, a ratio
+      // of 8 to 1.
       assertThat(raftDuring(member, 10)).as("all answers").isGreaterThan(50);
 
       member.raftAnswers = false;
@@ -206,11 +208,10 @@ class MemberSamplerTest {
   }
 
   /**
-   * Members share the quiet period. An unusual outcome of one member is a reason to ask all of
-   * them.
+   * All members share the quiet period, so an unusual result from one member speeds up the polling of all.
    */
   @Test
-  void shouldAskLessOftenWhileNothingIsUnusual() {
+  void pollsLessOftenWhileNothingIsUnusual() {
     Counting quietly = new Counting();
     Counting always = new Counting();
     Counting troubled = new Counting();
@@ -236,7 +237,7 @@ class MemberSamplerTest {
   }
 
   @Test
-  void shouldSeeThatAnAnswerIsLateForThisMember() {
+  void judgesLatencyAgainstTheMembersOwnHeartbeatInterval() {
     Counting member = new Counting();
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
     try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
@@ -252,9 +253,11 @@ class MemberSamplerTest {
     }
   }
 
-  /** A learner takes no linearizable reads. */
+  /**
+   * For example, a learner rejects all linearizable reads.
+   */
   @Test
-  void shouldNotTakeForUnusualWhatHasAlwaysFailed() {
+  void doesNotTreatRequestThatAlwaysFailedAsUnusual() {
     Counting member = new Counting();
     member.quorumAnswers = false;
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
@@ -271,7 +274,7 @@ class MemberSamplerTest {
   }
 
   @Test
-  void shouldAskForTheStatusInPlaceOfALiveStateThatIsNotServed() {
+  void fallsBackToStatusWhenRaftStateIsNotServed() {
     Counting member = new Counting();
     member.raftServed = false;
     LeaderLog leaders = new LeaderLog();
@@ -292,7 +295,8 @@ class MemberSamplerTest {
       int raft = member.raft.get();
       quorumDuring(member, member, 40);
 
-      // A quarter of 80 questions goes to the live state, in case the member serves it by now.
+      // A quarter of the 80 requests still go to the Raft state, in case the member has started to
+      // serve it.
       assertThat(member.status.get() - status).isBetween(50, 90);
       assertThat(member.raft.get() - raft).isBetween(10, 30);
       assertThat(leaders.term()).as("whom it follows is noted").isEqualTo(1);

@@ -13,7 +13,9 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whose connections a machine has. */
+/**
+ * Tests how TCP connections are matched to peers.
+ */
 class PeerAddressesTest {
 
   private static final NameService NAMES =
@@ -47,7 +49,7 @@ class PeerAddressesTest {
   }
 
   @Test
-  void shouldKnowThePeersConnectionsByWhoAskedForThem() throws Exception {
+  void matchesInboundAndOutboundConnectionsToPeers() throws Exception {
     PeerAddresses addresses =
         of(
             member("1", "https://10.0.0.1:2380"),
@@ -76,7 +78,7 @@ class PeerAddressesTest {
   }
 
   @Test
-  void shouldSayThatNobodyListensInThisNamespace() throws Exception {
+  void detectsThatPeerPortIsNotOpenInThisNamespace() throws Exception {
     PeerAddresses addresses =
         of(member("1", "http://10.0.0.1:2380"), member("2", "http://10.0.0.2:2380"));
 
@@ -85,9 +87,11 @@ class PeerAddressesTest {
         .isFalse();
   }
 
-  /** As through a forwarded port, on a machine that has another member. */
+  /**
+   * This happens when the endpoint is a forwarded port on a machine that runs another member.
+   */
   @Test
-  void shouldNotTakeTheConnectionsHereForThoseOfAMemberElsewhere() throws Exception {
+  void doesNotAttributeLocalConnectionsToARemoteMember() throws Exception {
     PeerAddresses addresses =
         of(member("1", "http://10.0.0.2:2380"), member("2", "http://10.0.0.1:2380"));
 
@@ -95,7 +99,7 @@ class PeerAddressesTest {
   }
 
   @Test
-  void shouldAscribeNothingToMembersThatShareAnAddress() throws Exception {
+  void ignoresMembersThatShareAnAddress() throws Exception {
     PeerAddresses alone =
         of(
             member("1", "http://127.0.0.1:2380"),
@@ -121,7 +125,7 @@ class PeerAddressesTest {
   }
 
   @Test
-  void shouldGoOnWithoutWhatCannotBeRead() throws Exception {
+  void skipsInvalidAndUnresolvablePeerUrls() throws Exception {
     PeerAddresses addresses =
         of(
             member("1", "http://10.0.0.1:2380"),

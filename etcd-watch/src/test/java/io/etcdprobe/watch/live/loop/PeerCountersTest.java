@@ -9,7 +9,9 @@ import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Totals of connections that come and go. */
+/**
+ * Tests the per-peer TCP totals while connections open and close.
+ */
 class PeerCountersTest {
 
   private static final long MS = 1_000_000;
@@ -51,7 +53,7 @@ class PeerCountersTest {
   }
 
   @Test
-  void shouldAddUpWhatWasSentSinceWeBeganOverConnectionsThatEndAndBegin() {
+  void sumsSegmentsSinceStartAcrossOpenedAndClosedConnections() {
     see(SECOND, Set.of(), tcp(1, 100_000, 500, 0), tcp(2, 10, 0, 0));
     see(2 * SECOND, Set.of(), tcp(1, 100_050, 501, 0));
     see(3 * SECOND, Set.of(), tcp(3, 7, 1, 0));
@@ -66,7 +68,7 @@ class PeerCountersTest {
   }
 
   @Test
-  void leavesOutDuplicatesAndNeverCountsDown() {
+  void excludesDuplicatesFromRetransmissionsAndNeverDecreases() {
     see(SECOND, Set.of(), tcp(1, 100, 0, 0, 0));
     assertThat(see(2 * SECOND, Set.of(), tcp(1, 200, 9, 8, 0)).resentSegments()).isEqualTo(1);
     assertThat(see(3 * SECOND, Set.of(), tcp(1, 300, 20, 20, 0)).resentSegments()).isEqualTo(1);
@@ -74,7 +76,7 @@ class PeerCountersTest {
   }
 
   @Test
-  void shouldCountASilenceOnceHoweverOftenItIsSeen() {
+  void countsEachSilenceOnceAcrossReadings() {
     Set<String> leader = Set.of("2");
     see(10 * SECOND, leader, tcp(1, 0, 0, 90 * MS), tcp(2, 0, 0, 40 * SECOND));
     see(11 * SECOND, leader, tcp(1, 0, 0, 600 * MS));
@@ -89,13 +91,13 @@ class PeerCountersTest {
   }
 
   @Test
-  void shouldNotTakeTheTimeBetweenTwoHeartbeatsForASilence() {
+  void doesNotCountGapBetweenHeartbeatsAsSilence() {
     assertThat(see(10 * SECOND, Set.of("2"), tcp(1, 0, 0, 120 * MS)).silencesOverTwoHeartbeats())
         .isZero();
   }
 
   @Test
-  void shouldNotMindSilenceBetweenFollowers() {
+  void ignoresSilenceBetweenFollowers() {
     PeersReport.Peer peer = see(10 * SECOND, Set.of("3"), tcp(1, 0, 0, 1600 * MS));
 
     assertThat(peer.silencesOverTwoHeartbeats()).isZero();

@@ -39,7 +39,7 @@ class ProtectionFileTest {
   }
 
   @Test
-  void keepsTheStateOfEachCluster() {
+  void persistsStateSeparatelyForEachCluster() {
     try (ProtectionFile file = new ProtectionFile(directory, "c1", NOW, notices::add)) {
       await("it is written")
           .until(() -> {
@@ -55,7 +55,7 @@ class ProtectionFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "null", "{}", "{\"term\":7,\"chan"})
-  void standsDownIfTheFileIsDamaged(String content) throws IOException {
+  void suspendsProtectionIfStateFileIsCorrupt(String content) throws IOException {
     Files.writeString(directory.resolve("protect-c1.json"), content);
 
     assertThat(load("c1").standingDownUntil()).isEqualTo(NOW.plusSeconds(600));
@@ -63,7 +63,7 @@ class ProtectionFileTest {
   }
 
   @Test
-  void saysThatTheStateCannotBeWritten() {
+  void reportsThatStateCannotBeWritten() {
     try (ProtectionFile file =
         new ProtectionFile(directory.resolve("gone"), "c1", NOW, notices::add)) {
       await("a notice")

@@ -17,8 +17,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Pages of a real member whose disk hangs from second 0 on, about one a second: what is read of
- * {@code /debug/vars} and {@code /metrics}. Of the members' identifiers, 1 is the first leader's.
+ * Replays the {@code /debug/vars} and {@code /metrics} responses of a real member, recorded about once per second. The member's disk hangs from second 0. Member ID 1 is the initial leader.
  */
 final class RecordedPages {
 
@@ -26,8 +25,10 @@ final class RecordedPages {
   private final UnaryOperator<String> change;
 
   /**
-   * @param name of the file
-   * @param change made to the metrics each time that they are read
+   * Loads a recording.
+   *
+   * @param name the name of the recording file
+   * @param change a transformation applied to the metrics each time they are read
    */
   RecordedPages(String name, UnaryOperator<String> change) throws IOException {
     this.change = change;
@@ -43,7 +44,9 @@ final class RecordedPages {
     }
   }
 
-  /** One line of JSON, then the metrics. The last page holds for ever, as the disk hangs. */
+  /**
+   * Returns the JSON line and the metrics recorded at the given time. The last page is repeated forever, because the disk keeps hanging.
+   */
   private String[] at(double seconds) {
     Map.Entry<Double, String> page = pages.floorEntry(seconds);
     return (page == null ? pages.firstEntry() : page).getValue().split("\n", 2);

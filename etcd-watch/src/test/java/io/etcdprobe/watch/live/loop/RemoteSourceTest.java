@@ -26,7 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A member that serves HTTP at another address than its client URL. */
+/**
+ * Tests a member that serves HTTP at an address other than its client URL.
+ */
 @Timeout(60)
 class RemoteSourceTest {
 
@@ -37,7 +39,7 @@ class RemoteSourceTest {
   private URI served = URI.create("http://127.0.0.1:1");
 
   @Test
-  void shouldLookForTheAddressAgainWhenNobodyListensThere() throws Exception {
+  void redetectsHttpAddressAfterConnectionIsRefused() throws Exception {
     HttpServer client = server(404, "");
     HttpServer before = server(200, HAS_LEADER + " 1\n");
     try (GrpcThreads threads = new GrpcThreads();

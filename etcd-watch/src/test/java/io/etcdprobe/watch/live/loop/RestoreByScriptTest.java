@@ -17,7 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Restores a scripted cluster under a watch, from revision 5000 to revision 100. */
+/**
+ * Tests a watch while a scripted cluster is restored from revision 5000 to revision 100.
+ */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class RestoreByScriptTest {
 
@@ -56,7 +58,9 @@ class RestoreByScriptTest {
     return members.get(url(id));
   }
 
-  /** Returns the finding about the revision after some seconds, or an empty string. */
+  /**
+   * Advances the given number of seconds and returns the text of the revision finding, or an empty string if there is none.
+   */
   private String after(int seconds) {
     List<Finding> findings = List.of();
     for (int i = 0; i < seconds; i++) {
@@ -70,8 +74,7 @@ class RestoreByScriptTest {
   }
 
   /**
-   * Sets the revision, at which API servers beside m1, m2, ... renew keys that were created at
-   * these.
+   * Sets the cluster's revision, and renews the key of one API server per given create revision. The API servers run next to m1, m2 and so on.
    */
   private void write(long revision, long... created) {
     List<ApiServerKeys.Key> keys = new ArrayList<>();
@@ -101,7 +104,7 @@ class RestoreByScriptTest {
   }
 
   @Test
-  void warnsOtherClientsUntilTheRevisionHasPassedItsOldValue() {
+  void warnsUntilRevisionReachesItsOldValue() {
     restore(100);
 
     assertThat(after(90))
@@ -126,7 +129,7 @@ class RestoreByScriptTest {
   }
 
   @Test
-  void outlastsTheOldRevisionWhileAnApiServerKeepsRunning() {
+  void staysCriticalAfterRevisionRecoversWhileAnApiServerKeepsRunning() {
     write(1000, 10);
     restore(100);
     write(1001, 10);
@@ -138,7 +141,7 @@ class RestoreByScriptTest {
   }
 
   @Test
-  void endsWhenApiServersStartThatWereStoppedBeforeTheRestore() {
+  void clearsWhenApiServersWereStoppedBeforeTheRestore() {
     write(5000);
     restore(100);
 
@@ -148,7 +151,7 @@ class RestoreByScriptTest {
   }
 
   @Test
-  void ignoresARestoreWithABump() {
+  void ignoresRestoreWithRevisionBump() {
     write(5000, 10);
     restore(1_000_000_100);
 

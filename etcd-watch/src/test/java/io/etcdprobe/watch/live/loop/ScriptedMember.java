@@ -20,8 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of a cluster of three that follows a script: m1 leads, and a test says what goes wrong.
- * Its state is changed only while no time passes.
+ * A fake member of a three-member cluster, into which tests inject faults. m1 is the initial leader. Tests change its state only while the fake clock is stopped.
  */
 public final class ScriptedMember implements UninspectedSource {
 
@@ -35,71 +34,113 @@ public final class ScriptedMember implements UninspectedSource {
   private volatile String id;
   private final Function<String, ScriptedMember> others;
 
-  /** The identifier of its cluster. */
+  /**
+   * The ID of the member's cluster.
+   */
   volatile String cluster = "c";
 
-  /** How long an answer takes, nanoseconds. */
+  /**
+   * The latency of each response, in nanoseconds.
+   */
   public volatile long takes = 2 * MILLI;
 
-  /** Whether it answers nothing, and refuses nothing. */
+  /**
+   * Whether all requests time out instead of getting a response or being refused.
+   */
   public volatile boolean hangs;
 
-  /** Until then, its answers do not arrive. */
+  /**
+   * The time until which no responses arrive, as a nanoTime value.
+   */
   volatile long silentUntil;
 
-  /** Whether its process has ended. */
+  /**
+   * Whether the member's process has exited.
+   */
   public volatile boolean down;
 
-  /** Whether its peers do not reach it. */
+  /**
+   * Whether the member is partitioned from its peers.
+   */
   public volatile boolean cutOff;
 
-  /** The members that it lists. */
+  /**
+   * The member list that this member returns.
+   */
   public volatile List<MemberInfo> lists = LISTED;
 
-  /** How many times it does not give its member list in time. */
+  /**
+   * The number of upcoming member list requests that time out.
+   */
   public volatile int keepsList;
 
-  /** The members to which it sends the whole database, by their identifiers. */
+  /**
+   * The metric that shows which peers this member is sending a snapshot to, by member ID.
+   */
   public volatile Map<String, Double> sendsTo = Map.of();
 
-  /** How many parts of its database it has sent to clients that save a snapshot. */
+  /**
+   * The number of database chunks sent to clients that save a snapshot.
+   */
   public volatile double saved;
 
-  /** How many times it was asked. */
+  /**
+   * The number of requests received.
+   */
   public volatile int questions;
 
-  /** How many times its metrics were read. */
+  /**
+   * The number of metrics requests received.
+   */
   volatile int metricsReads;
 
-  /** How many committed entries wait for its disk. */
+  /**
+   * The number of committed entries that are waiting for the member's disk.
+   */
   volatile long backlog;
 
-  /** Whether nobody will ask it any more. */
+  /**
+   * Whether this source has been closed.
+   */
   public volatile boolean closed;
 
-  /** The quota of its database, bytes. */
+  /**
+   * The database quota, in bytes.
+   */
   volatile double quotaBytes = 2L << 30;
 
-  /** From now on its database grows by so many bytes a second. */
+  /**
+   * The growth rate of the database, in bytes per second.
+   */
   private volatile double growth;
 
   private volatile long growsSince;
 
-  /** The revision that its linearizable reads return. */
+  /**
+   * The revision that linearizable reads return.
+   */
   volatile long revision = 1;
 
-  /** The keys of API servers; null if they may not be read. */
+  /**
+   * The keys of the API servers, or null if reading them is not permitted.
+   */
   volatile @Nullable ApiServerKeys apiServers;
 
-  /** The member that it follows; itself if it leads. */
+  /**
+   * The ID of the member's leader, which is its own ID if it is the leader.
+   */
   volatile String leader = "1";
 
-  /** Whether nobody writes to the cluster. */
+  /**
+   * Whether the cluster receives no writes.
+   */
   private volatile boolean idle;
 
   private volatile boolean stuck;
 
-  /** What it shows before and while its disk hangs; null if its disk is well. */
+  /**
+   * The recorded pages to serve before and during a disk hang, or null if the disk is healthy.
+   */
   private volatile @Nullable RecordedPages recorded;
 
   private volatile long hangsSince;
@@ -108,12 +149,16 @@ public final class ScriptedMember implements UninspectedSource {
   private volatile long stalls;
   private volatile double stalledSeconds;
 
-  /** When the latest fdatasync ends that stalls. */
+  /**
+   * The time at which the latest stalled fdatasync finishes.
+   */
   private volatile long stalledUntil;
 
   /**
-   * @param id 1, 2 or 3
-   * @param others the members of its cluster by their identifiers
+   * Creates a healthy member.
+   *
+   * @param id the member ID, which is 1, 2 or 3
+   * @param others looks up the members of the cluster by ID
    */
   public ScriptedMember(ScriptedClock clock, String id, Function<String, ScriptedMember> others) {
     this.clock = clock;
@@ -129,13 +174,17 @@ public final class ScriptedMember implements UninspectedSource {
         id, "m" + id, List.of("http://m" + id + ":2379"), List.of("http://m" + id), false);
   }
 
-  /** Ends its process: nobody reaches it, and its log no longer grows. */
+  /**
+   * Simulates a process exit. Connections are refused, and the member's log stops growing.
+   */
   public void die() {
     lastIndex = index();
     down = true;
   }
 
-  /** Stops its Raft loop, as a hanging disk does. Its process still responds. */
+  /**
+   * Blocks the Raft loop, as a hanging disk does. The process still responds.
+   */
   void stick() {
     rest();
     stuck = true;
@@ -148,13 +197,17 @@ public final class ScriptedMember implements UninspectedSource {
         start, clock.nanoTime(), new ReadError(ReadError.Kind.TIMEOUT, "no answer in 2s"));
   }
 
-  /** Nobody writes to it any more. */
+  /**
+   * Stops all writes, so that the member's Raft index no longer grows.
+   */
   void rest() {
     lastIndex = index();
     idle = true;
   }
 
-  /** Lets its database grow from now on, which has 5 MB, until the quota is reached. */
+  /**
+   * Makes the database grow from its initial 5 MB until it reaches the quota.
+   */
   void grow(double bytesPerSecond) {
     growsSince = clock.nanoTime();
     growth = bytesPerSecond;
@@ -165,7 +218,9 @@ public final class ScriptedMember implements UninspectedSource {
     return Math.min(quotaBytes, 5e6 + grown);
   }
 
-  /** Lets it show recorded pages from the beginning on, of a disk that hangs after some seconds. */
+  /**
+   * Serves recorded pages from the start, with the disk hang beginning after the given number of seconds.
+   */
   void plays(RecordedPages pages, int hangsAfterSeconds) {
     hangsSince = begin + hangsAfterSeconds * SECOND;
     recorded = pages;
@@ -175,7 +230,9 @@ public final class ScriptedMember implements UninspectedSource {
     return (double) (clock.nanoTime() - hangsSince) / SECOND;
   }
 
-  /** Its data are lost, and it starts as a new member. It does not serve until it has its data. */
+  /**
+   * Replaces the member with a new one that has no data. It serves no requests until it has received the data.
+   */
   public void replace(String newId) {
     id = newId;
     down = false;
@@ -187,7 +244,7 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   /**
-   * Lets an fdatasync of its WAL take this long. Meanwhile the member serves no reads of a quorum.
+   * Stalls one WAL fdatasync for the given time. Linearizable reads are blocked until the stall is over.
    */
   public void stall(double seconds) {
     stalls++;
@@ -195,7 +252,9 @@ public final class ScriptedMember implements UninspectedSource {
     stalledUntil = clock.nanoTime() + (long) (seconds * SECOND);
   }
 
-  /** Lets an fdatasync of its WAL have taken this long while the watch was suspended. */
+  /**
+   * Adds a WAL stall to the metrics without blocking reads, as if it had happened while the watch was suspended.
+   */
   void stalledUnseen(double seconds) {
     stalls++;
     stalledSeconds += seconds;
@@ -205,7 +264,7 @@ public final class ScriptedMember implements UninspectedSource {
     return answered(answer, takes);
   }
 
-  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time runs
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   private <T> ReadResult<T> answered(T answer, long takes) {
     questions++;
     long start = clock.nanoTime();
@@ -224,7 +283,9 @@ public final class ScriptedMember implements UninspectedSource {
         : ReadResult.answered(start, clock.nanoTime(), answer);
   }
 
-  /** The raft index: it grows by five proposals a second. */
+  /**
+   * Returns the Raft index, which grows by five proposals per second.
+   */
   private long index() {
     return idle ? lastIndex : 1000 + 5 * ((clock.nanoTime() - begin) / SECOND);
   }
@@ -260,7 +321,7 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   @Override
-  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time runs
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   public ReadResult<MetricsReading> metrics() {
     metricsReads++;
     RecordedPages pages = recorded;
@@ -313,7 +374,7 @@ public final class ScriptedMember implements UninspectedSource {
   }
 
   @Override
-  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time runs
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   public ReadResult<List<MemberInfo>> members() {
     if (keepsList > 0) {
       keepsList--;

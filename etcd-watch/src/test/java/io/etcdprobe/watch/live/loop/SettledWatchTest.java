@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When a watch with one verdict may end, as {@code check} does. */
+/**
+ * Tests when a watch that produces a single verdict, such as {@code check}, may stop early.
+ */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class SettledWatchTest {
 
@@ -46,7 +48,9 @@ class SettledWatchTest {
     return members.get(URI.create("http://m" + id + ":2379"));
   }
 
-  /** Judges once a second until it is settled, and returns how many seconds that took. */
+  /**
+   * Evaluates once per second until the watch is settled, and returns the number of seconds that took.
+   */
   private int secondsUntilSettled(Duration longest) {
     for (int second = 1; second <= longest.toSeconds(); second++) {
       clock.run(1_000_000_000L);
@@ -59,12 +63,12 @@ class SettledWatchTest {
   }
 
   @Test
-  void shouldBeSettledSoonWhereAllIsWell() {
+  void settlesQuicklyWhenClusterIsHealthy() {
     assertThat(secondsUntilSettled(LONGEST)).isBetween(4, 6);
   }
 
   @Test
-  void shouldBeSettledLaterWhereItHasToFindTheMembersFirst() {
+  void settlesLaterWhenMembersMustBeDiscoveredFirst() {
     watch.close();
     watch = LoneWatch.start(clock, List.of(URI.create("http://m1:2379")), members::get);
 
@@ -72,14 +76,18 @@ class SettledWatchTest {
     assertThat(watch.judge().members()).hasSize(3);
   }
 
-  /** Whoever gives minutes wants what shows only then, such as a database that grows. */
+  /**
+   * A user who specifies minutes wants to see slow effects, such as database growth.
+   */
   @Test
-  void shouldUseTheMinutesThatItIsGiven() {
+  void watchesForMinutesWhenGivenALongDuration() {
     assertThat(secondsUntilSettled(Duration.ofMinutes(1))).isGreaterThanOrEqualTo(60);
     assertThat(secondsUntilSettled(Duration.ofMinutes(10))).isBetween(125, 185);
   }
 
-  /** What goes wrong, three seconds after the start. */
+  /**
+   * The faults that a test can inject three seconds after the start.
+   */
   private enum Fault {
     LEADER_HANGS("1", member -> member.hangs = true),
     FOLLOWER_HANGS("2", member -> member.hangs = true),
@@ -99,7 +107,7 @@ class SettledWatchTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldFindAFaultAsIfItWereNeverSettled(Fault fault) {
+  void neverSettlesEarlyAndReportsTheFault(Fault fault) {
     clock.run(3_000_000_000L);
     fault.begin.accept(member(fault.member));
 

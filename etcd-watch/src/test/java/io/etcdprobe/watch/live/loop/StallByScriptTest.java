@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plays a quiet sidecar with its default intervals, on a scripted clock, while all disks hang. */
+/**
+ * Simulates an idle sidecar with default intervals and a fake clock, then makes all disks hang.
+ */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class StallByScriptTest {
 
@@ -63,7 +65,9 @@ class StallByScriptTest {
     return URI.create("http://m" + id + ":2379");
   }
 
-  /** Judges as the sidecar does, and returns when stalled writes were first reported. */
+  /**
+   * Evaluates on the sidecar's schedule, and returns the time at which stalled writes were first reported with each severity.
+   */
   private Map<Severity, Long> follow(Watch watch, long nanos) {
     Map<Severity, Long> first = new EnumMap<>(Severity.class);
     long due = 0;

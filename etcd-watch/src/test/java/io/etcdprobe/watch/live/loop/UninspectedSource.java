@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A member source for tests that are not about inspections, whose requests it refuses. */
+/**
+ * A base for fake member sources that denies the inspection requests, for tests that do not need them.
+ */
 interface UninspectedSource extends MemberSource {
 
   private static <T> ReadResult<T> refused() {

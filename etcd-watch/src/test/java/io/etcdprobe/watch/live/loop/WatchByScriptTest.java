@@ -26,7 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A whole watch of three members that follow a script, by a clock that the test moves. */
+/**
+ * Tests a complete watch of three scripted members, using a fake clock.
+ */
 @Timeout(ScriptedClock.TEST_SECONDS)
 class WatchByScriptTest {
 
@@ -52,7 +54,9 @@ class WatchByScriptTest {
     clock.run(0);
   }
 
-  /** Judges once a second, as the command does. */
+  /**
+   * Advances the clock and evaluates once per second, as the command does.
+   */
   private void seconds(int number) {
     for (int i = 0; i < number; i++) {
       clock.run(SECOND);
@@ -64,7 +68,9 @@ class WatchByScriptTest {
     return members.get(URI.create("http://m" + id + ":2379"));
   }
 
-  /** The findings of the last reports, with their members: {@code m2 member-down}. */
+  /**
+   * Returns the findings of the most recent reports, formatted like {@code m2 member-down}.
+   */
   private List<String> found(int lately) {
     TreeSet<String> found = new TreeSet<>();
     for (WatchReport report : reports.subList(reports.size() - lately, reports.size())) {
@@ -78,7 +84,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldSayOkAndAskHalfAsOftenOnceAllHasBeenQuietForAWhile() {
+  void reportsOkAndHalvesPollingRateAfterQuietPeriod() {
     seconds(20);
     int before = questions();
     seconds(10);
@@ -109,7 +115,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void reportsAStallFromBetweenTwoRareReadings() {
+  void reportsStallThatOccurredBetweenInfrequentMetricsReadings() {
     seconds(75);
     member("2").stalledUnseen(1.5);
     member("2").backlog = 10;
@@ -121,7 +127,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldWakeFromItsQuietAtTheFirstLateAnswer() {
+  void endsQuietPeriodOnFirstSlowResponse() {
     seconds(60);
     assertThat(watch.quiet()).isTrue();
     member("2").takes = 60 * MILLI;
@@ -131,7 +137,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldNameTheMemberThatHangsAndGoOnAskingTheOthers() {
+  void reportsHangingMemberAndKeepsPollingTheOthers() {
     seconds(40);
     int others = member("1").questions + member("3").questions;
     member("2").hangs = true;
@@ -149,7 +155,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldTakeAMemberThatIsGoneForDownAndSeeItComeBack() {
+  void reportsMemberDownUntilItComesBack() {
     seconds(40);
     member("3").die();
     seconds(10);
@@ -160,9 +166,11 @@ class WatchByScriptTest {
     assertThat(found(5)).isEmpty();
   }
 
-  /** One more down would stop the cluster, though all members run. */
+  /**
+   * All members are running, but one more failure would stop the cluster.
+   */
   @Test
-  void shouldSayThatAMemberThatWasReplacedDoesNotServeYet() {
+  void reportsReplacedMemberAsNotServingYet() {
     seconds(40);
     member("3").die();
     seconds(3);
@@ -185,7 +193,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldNameTheSnapshotAfterWhichTheDiskStalls() {
+  void attributesDiskStallAfterSnapshotToMaintenance() {
     seconds(40);
     member("1").saved += 9000;
     seconds(10);
@@ -196,9 +204,11 @@ class WatchByScriptTest {
     assertThat(found(3)).containsExactly("m1 maintenance");
   }
 
-  /** Else the alert for a lost quorum ends while all is still down. */
+  /**
+   * Otherwise, the lost-quorum alert would resolve while all members are still down.
+   */
   @Test
-  void shouldKnowHowLargeTheClusterIsHoweverLongItIsDown() {
+  void remembersClusterSizeDuringLongOutage() {
     seconds(40);
     members.values().forEach(ScriptedMember::die);
     seconds(600);
@@ -207,9 +217,11 @@ class WatchByScriptTest {
     assertThat(reports.getLast().members()).extracting(MemberReport::name).contains("m1", "m3");
   }
 
-  /** A busy machine may not answer the first question in time. */
+  /**
+   * On a busy machine, the first request may time out.
+   */
   @Test
-  void shouldNotBeReadyBeforeItKnowsTheMembersNames() {
+  void isNotReadyUntilMemberNamesAreKnown() {
     members.values().forEach(member -> member.keepsList = 1);
     clock.runUntil("it is ready", 5 * SECOND, watch::ready);
 
@@ -219,7 +231,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldNotCallAMemberDownThatLeftTheCluster() {
+  void doesNotReportRemovedMemberAsDown() {
     seconds(40);
     member("3").die();
     for (String id : List.of("1", "2")) {
@@ -238,7 +250,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldForgetAMemberThatItFoundItselfAndThatLeft() {
+  void forgetsDiscoveredMemberThatLeft() {
     URI given = URI.create("http://m1:2379");
     try (Watch alone = LoneWatch.start(clock, List.of(given), members::get)) {
       judge(alone, 30);
@@ -254,9 +266,11 @@ class WatchByScriptTest {
     }
   }
 
-  /** Of two clusters the one that answers is watched, whichever endpoint is given first. */
+  /**
+   * If the endpoints belong to two clusters, the one that responds is watched, regardless of endpoint order.
+   */
   @Test
-  void shouldNotMixTwoClusters() {
+  void doesNotMixMembersOfTwoClusters() {
     ScriptedMember lost = member("1");
     lost.lists = lost.lists.subList(0, 1);
     ScriptedMember other = member("2");
@@ -287,7 +301,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldNotBelieveTheListOfAMemberThatIsCutOff() {
+  void ignoresMemberListOfPartitionedMember() {
     seconds(20);
     member("2").cutOff = true;
     seconds(5);
@@ -300,9 +314,11 @@ class WatchByScriptTest {
         .doesNotContain(2);
   }
 
-  /** A stopped container, a suspended machine: a fault of ours says nothing about a member. */
+  /**
+   * A pause of the probe itself, such as a stopped container or a suspended machine, says nothing about the members.
+   */
   @Test
-  void shouldBlameNobodyForAStandstillOfItsOwn() {
+  void blamesNoMemberWhenProbeItselfIsPaused() {
     for (int length : new int[] {20, 60, 600}) {
       seconds(40);
       clock.standStill(length * SECOND);
@@ -313,11 +329,10 @@ class WatchByScriptTest {
   }
 
   /**
-   * The monotonic clock of a suspended machine stands still. What the members counted in the hours
-   * of a closed laptop is not of the last second.
+   * A suspend stops the monotonic clock. Events that members counted while a laptop was closed for hours must not be attributed to the last second.
    */
   @Test
-  void shouldNotDateWhatHappenedWhileItsMachineWasSuspended() {
+  void ignoresStallsThatOccurredWhileProbeMachineWasSuspended() {
     for (int hours = 8; hours <= 24; hours += 8) {
       seconds(40);
       clock.setDayTimeError(Duration.ofHours(hours));
@@ -331,10 +346,12 @@ class WatchByScriptTest {
     assertThat(found(3)).containsExactly("m1 disk-stall");
   }
 
-  /** A VPN that is down for a moment: no member answers, and nothing is refused. */
+  /**
+   * Simulates a brief VPN outage, in which no member responds and no connection is refused.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
-  void shouldBlameNobodyIfAllAreSilentForAMoment(int length) {
+  void blamesNoMemberWhenAllAreBrieflyUnreachable(int length) {
     seconds(40);
     long until = clock.nanoTime() + length * SECOND;
     members.values().forEach(member -> member.silentUntil = until);
@@ -344,7 +361,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldBlameNobodyForAJumpOfItsOwnClock() {
+  void blamesNoMemberWhenProbeClockJumps() {
     seconds(40);
     for (int hour : new int[] {1, 0, -1, 0}) {
       boolean forwards = clock.instant().isBefore(clock.rightTime().plus(Duration.ofHours(hour)));
@@ -364,12 +381,11 @@ class WatchByScriptTest {
   }
 
   /**
-   * One key of 300 kB is written until a quota of 200 MB is reached, as in a real case of 2.4 MB/s.
-   * The warning once came 13 s before; now at least ten times earlier, if the growth lasts as long.
+   * One 300 kB key is rewritten until the 200 MB quota is reached, as in a real case at 2.4 MB/s. The warning used to come 13s before that. It must now come at least ten times earlier, if the growth lasts that long.
    */
   @ParameterizedTest(name = "{1} MB/s after {0} s")
   @CsvSource({"0, 2.4, 81", "60, 2.4, 81", "0, 1.3, 150", "60, 1.3, 150", "60, 0.4, 487"})
-  void shouldWarnOfAKeyThatFloodsLongBeforeTheQuotaIsReached(
+  void warnsAboutRapidGrowthLongBeforeQuotaIsReached(
       int quietSeconds, double megabytesPerSecond, int lastsSeconds) {
     members.values().forEach(member -> member.quotaBytes = 200e6);
     seconds(quietSeconds);
@@ -389,7 +405,7 @@ class WatchByScriptTest {
   }
 
   @Test
-  void shouldTellOfAStallThatTheLeadersMetricsShow() {
+  void reportsDiskStallFromLeaderMetrics() {
     seconds(40);
     member("1").stall(1.2);
     seconds(5);
@@ -398,10 +414,12 @@ class WatchByScriptTest {
     assertThat(watch.quiet()).isFalse();
   }
 
-  /** As recorded: the leadership was lost after two seconds, and the disk never came back. */
+  /**
+   * In the leader recordings, the leadership was lost after 2s. In all recordings, the disk never recovered.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"3.4.23-leader", "3.5.30-leader", "3.4.23-follower", "3.5.30-follower"})
-  void shouldNameADiskWhileItHangs(String recorded) throws IOException {
+  void reportsDiskStallWhileDiskIsStillHanging(String recorded) throws IOException {
     boolean led = recorded.endsWith("leader");
     member(led ? "1" : "2").plays(new RecordedPages(recorded, same -> same), 20);
     seconds(20);
@@ -410,7 +428,8 @@ class WatchByScriptTest {
       member("3").leader = "2";
     }
     seconds(5);
-    // Whether the stall until the election is seen depends on when the requests were sent.
+    // Whether the write stall before the election is detected depends on when the requests were
+    // sent.
     assertThat(found(1))
         .filteredOn(finding -> !led || !finding.equals("cluster writes-stalled"))
         .containsExactly(led ? "m1 disk-stall" : "m2 disk-stall");
@@ -420,9 +439,11 @@ class WatchByScriptTest {
     assertThat(reports.getLast().status()).isEqualTo(WatchStatus.CRITICAL);
   }
 
-  /** No raft entry shows it then: the disks of all members hang. */
+  /**
+   * The disks of all members hang, so no Raft entry reveals the stall.
+   */
   @Test
-  void shouldNameTheHangingDiskOfALeaderThatNobodyDeposes() throws IOException {
+  void reportsHangingDiskOfLeaderThatKeepsLeadership() throws IOException {
     member("1").plays(new RecordedPages("3.5.30-all", same -> same), 20);
     seconds(20);
     seconds(5);
@@ -430,11 +451,13 @@ class WatchByScriptTest {
     assertThat(found(1)).contains("m1 disk-stall");
   }
 
-  /** The loop also waits while the member takes in a snapshot, or applies what its log has. */
+  /**
+   * The Raft loop also waits while the member applies a snapshot or the entries in its log.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {"etcd_server_snapshot_apply_in_progress", "etcd_server_proposals_applied"})
-  void shouldBlameNoDiskWhenTheMemberIsBusyApplying(String family) throws IOException {
+  void doesNotBlameDiskWhenMemberIsBusyApplying(String family) throws IOException {
     AtomicInteger grows = new AtomicInteger();
     member("2")
         .plays(
@@ -449,9 +472,11 @@ class WatchByScriptTest {
     assertThat(found(20)).doesNotContain("m2 disk-stall");
   }
 
-  /** Its fdatasyncs stand still as those of a disk that hangs do. */
+  /**
+   * The fdatasync counter of an idle cluster stops growing, just like that of a hanging disk.
+   */
   @Test
-  void shouldFindNothingInAClusterToWhichNobodyWrites() {
+  void reportsNothingForIdleCluster() {
     seconds(40);
     members.values().forEach(ScriptedMember::rest);
     seconds(60);

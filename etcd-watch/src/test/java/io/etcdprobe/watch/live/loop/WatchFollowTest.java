@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A watch of members that answer at once and are listed at one address and met at another. */
+/**
+ * Tests a watch of fake members that respond immediately and are reachable at addresses other than the listed ones.
+ */
 @Timeout(60)
 class WatchFollowTest {
 
@@ -33,7 +35,9 @@ class WatchFollowTest {
   private static final URI SECOND = URI.create("http://10.0.0.2:2379");
   private static final URI MOVED = URI.create("https://10.0.0.2:2379");
 
-  /** The member that is met at each address. */
+  /**
+   * The ID of the member that responds at each address.
+   */
   private final Map<URI, String> met = new ConcurrentHashMap<>();
 
   private final Set<URI> asked = ConcurrentHashMap.newKeySet();
@@ -41,11 +45,12 @@ class WatchFollowTest {
   private volatile List<MemberInfo> listed = List.of();
 
   @Test
-  void shouldTakeAMemberThatIsMetAtTwoAddressesForOne() {
+  void countsMemberReachableAtTwoAddressesOnce() {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
     met.putAll(Map.of(FIRST, "1", SECOND, "2"));
     try (Watch watch = watch(HERE, SECOND)) {
-      // The member at the given endpoint is down. So nobody knows yet that it is the listed member.
+      // The configured endpoint is down, so the watch cannot know yet that it belongs to the listed
+      // member.
       await("it is found").until(() -> names(watch).contains("m1"));
       assertThat(asked).contains(FIRST);
 
@@ -61,7 +66,7 @@ class WatchFollowTest {
   }
 
   @Test
-  void shouldGoWithAMemberThatMoves() {
+  void followsMemberToItsNewUrl() {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
     met.putAll(Map.of(HERE, "1", SECOND, "2"));
     try (Watch watch = watch(HERE)) {
@@ -96,7 +101,9 @@ class WatchFollowTest {
     return new MemberInfo(id, name, List.of(at.toString()), List.of(), false);
   }
 
-  /** The server at an address, if there is one. */
+  /**
+   * A fake source that responds as the member currently at its address, or refuses if there is none.
+   */
   private final class Somewhere implements UninspectedSource {
 
     private final URI endpoint;

@@ -11,7 +11,7 @@ class FullRateClustersTest {
   private final FullRateClusters attention = new FullRateClusters(2, 30 * SECOND);
 
   @Test
-  void shouldTurnToSoManyAndToTheNextWhenOneNeedsItNoLonger() {
+  void limitsFullRateClustersAndReusesExpiredSlots() {
     assertThat(attention.turnsTo("a", true, 0)).isTrue();
     assertThat(attention.turnsTo("b", true, 0)).isTrue();
     assertThat(attention.turnsTo("c", true, SECOND)).isFalse();
@@ -22,7 +22,7 @@ class FullRateClustersTest {
   }
 
   @Test
-  void shouldTakeItFromOneThatHasItForLongOnlyIfAnotherWaits() {
+  void revokesLongHeldSlotOnlyIfAnotherClusterWaits() {
     attention.turnsTo("a", true, 0);
     attention.turnsTo("b", true, 0);
     for (long second = 10; second <= 300; second += 10) {
@@ -36,9 +36,11 @@ class FullRateClustersTest {
     assertThat(attention.turnsTo("b", true, 304 * SECOND)).as("nobody waits any more").isTrue();
   }
 
-  /** The one that gives way is asked each second, the one that waits once a round. */
+  /**
+   * The cluster that gives up its slot asks again every second, but the waiting cluster asks only once per round.
+   */
   @Test
-  void shouldKeepThePlaceForTheOneThatWaits() {
+  void reservesFreedSlotForWaitingCluster() {
     attention.turnsTo("a", true, 0);
     attention.turnsTo("b", true, 0);
     for (long second = 1; second <= 121; second++) {
@@ -56,7 +58,7 @@ class FullRateClustersTest {
   }
 
   @Test
-  void shouldTurnFromOneThatIsOnlySlowToOneThatFails() {
+  void movesSlotFromSlowClusterToFailingCluster() {
     attention.turnsTo("a", true, 0);
     attention.turnsTo("b", false, SECOND);
 
@@ -70,7 +72,7 @@ class FullRateClustersTest {
   }
 
   @Test
-  void shouldGiveBackWhatAClusterHadThatIsNoLongerWatched() {
+  void releasesSlotOfClusterThatIsNoLongerWatched() {
     attention.turnsTo("a", true, 0);
     attention.turnsTo("b", true, 0);
     attention.leave("a");

@@ -15,7 +15,7 @@ class PollingPolicyTest {
   private final SchedulingDelay ownDelay = new SchedulingDelay(new ScriptedClock());
 
   /**
-   * Whether an answer is late where the quickest took 2 ms and the heartbeat interval is 100 ms.
+   * Returns whether a response counts as late when the fastest response took 2ms and the heartbeat interval is 100ms.
    */
   private boolean late(PollingPolicy policy, long millis) {
     ReadResult<Long> answer = ReadResult.answered(0, millis * MILLI, 1L);
@@ -23,7 +23,7 @@ class PollingPolicyTest {
   }
 
   @Test
-  void shouldTakeALargerDelayForUnusualWhereItWatchesManyClusters() {
+  void usesHigherLatencyThresholdWhenWatchingManyClusters() {
     assertThat(late(PollingPolicy.ALONE, 21)).isFalse();
     assertThat(late(PollingPolicy.ALONE, 22)).isTrue();
     assertThat(late(MANY, 101)).isFalse();
@@ -31,7 +31,7 @@ class PollingPolicyTest {
   }
 
   @Test
-  void shouldNotTakeAPauseOfThisProcessForADelayOfAMember() {
+  void doesNotCountOwnPauseAsMemberLatency() {
     ownDelay.woke(0, 150 * MILLI);
 
     assertThat(late(MANY, 251)).isFalse();
@@ -39,14 +39,14 @@ class PollingPolicyTest {
   }
 
   @Test
-  void shouldAskASilentMemberOfManyOnceARoundUntilSomethingIsUnusual() {
+  void skipsExtraPollsOfUnresponsiveMemberWhileOneOfManyClustersIsQuiet() {
     assertThat(PollingPolicy.ALONE.pollsSilentMember(true)).isTrue();
     assertThat(MANY.pollsSilentMember(true)).isFalse();
     assertThat(MANY.pollsSilentMember(false)).isTrue();
   }
 
   @Test
-  void shouldAskAMemberOfManyEachSecondOnlyIfItReplies() {
+  void pollsMemberOfManyClustersEverySecondOnlyIfItResponds() {
     assertThat(MANY.pollsEachSecond(ReadResult.answered(0, 1, 1L))).isTrue();
     assertThat(MANY.pollsEachSecond(failed(ReadError.Kind.FORBIDDEN))).isTrue();
     assertThat(MANY.pollsEachSecond(failed(ReadError.Kind.TIMEOUT))).isFalse();

@@ -18,7 +18,7 @@ class PollingTimerTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, -7, Long.MAX_VALUE - 1500, Long.MIN_VALUE})
-  void asksAtTheIntervalWhateverTheClockSays(long origin) {
+  void pollsOncePerIntervalForAnyClockOrigin(long origin) {
     PollingTimer pollingTimer = new PollingTimer(origin, SOURCE, null, bound -> 400);
 
     assertThat(pollingTimer.left(origin)).isNotPositive();
@@ -33,7 +33,7 @@ class PollingTimerTest {
   }
 
   @Test
-  void asksASlowSourceAgainAtOnceAndMakesNothingUp() {
+  void pollsSlowSourceAgainImmediatelyAndSkipsMissedRequests() {
     PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
 
     pollingTimer.ended(5 * INTERVAL, false);
@@ -44,7 +44,7 @@ class PollingTimerTest {
   }
 
   @Test
-  void wakingALittleLateKeepsTheBeat() {
+  void keepsScheduleAfterSlightlyLateWakeUp() {
     PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
 
     pollingTimer.woke(INTERVAL - 1);
@@ -55,7 +55,7 @@ class PollingTimerTest {
   }
 
   @Test
-  void asksLessOftenWhileItIsQuiet() {
+  void pollsLessOftenDuringQuietPeriod() {
     PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> 0);
 
     pollingTimer.ended(20, true);
@@ -63,9 +63,11 @@ class PollingTimerTest {
     assertThat(pollingTimer.left(20)).isEqualTo(QUIET - 20);
   }
 
-  /** It asks as soon, on average, as it would have asked without the quiet period. */
+  /**
+   * On average, the next request comes as soon as it would have without the quiet period.
+   */
   @Test
-  void hurriesWhenItIsNoLongerQuiet() {
+  void movesNextRequestForwardWhenQuietPeriodEnds() {
     PollingTimer pollingTimer = new PollingTimer(0, SOURCE, null, bound -> bound / 4);
     pollingTimer.ended(-INTERVAL / 4, true);
     long due = QUIET - INTERVAL / 4;
@@ -77,9 +79,11 @@ class PollingTimerTest {
     assertThat(pollingTimer.left(due - INTERVAL - 1)).as("it is not").isEqualTo(INTERVAL / 4);
   }
 
-  /** Twenty sources that all woke from the same pause. */
+  /**
+   * Simulates 20 sources that all wake up after the same pause.
+   */
   @Test
-  void sourcesDoNotStayTogetherAfterTheProcessStoodStill() {
+  void spreadsOutSourcesAfterProcessPause() {
     Random random = new Random(1);
     Set<Long> due = new HashSet<>();
     for (int source = 0; source < 20; source++) {

@@ -32,7 +32,7 @@ class QuietPeriodTest {
   }
 
   @Test
-  void shouldBeDisturbedByWhatIsNewAndByWhatIsUrgent() {
+  void endsOnNewOrUrgentFinding() {
     Finding told = finding("m1", Severity.INFO);
     Finding urgent = finding("m1", Severity.WARNING);
 
@@ -46,7 +46,7 @@ class QuietPeriodTest {
   }
 
   @Test
-  void shouldWakeNobodyWhereNobodySleepsLonger() {
+  void wakesThreadsOnlyIfTheySleepForTheQuietInterval() {
     AtomicInteger woken = new AtomicInteger();
     quiet.add(woken::incrementAndGet);
 
@@ -60,7 +60,7 @@ class QuietPeriodTest {
   }
 
   @Test
-  void shouldBeQuietOnceNothingWasUnusualForHalfAMinute() {
+  void startsAfterThirtySecondsWithoutAnythingUnusual() {
     clock.addAndGet(QuietPeriod.AFTER_NANOS);
     assertThat(quiet.ease()).isFalse();
     clock.incrementAndGet();
@@ -70,7 +70,7 @@ class QuietPeriodTest {
   }
 
   @Test
-  void shouldNotBeQuietAtTheStart() {
+  void isNotQuietAtStartup() {
     assertThat(quiet.at(clock.get())).isFalse();
     assertThat(quiet.at(clock.get() + 2 * QuietPeriod.AFTER_NANOS)).isTrue();
     assertThat(

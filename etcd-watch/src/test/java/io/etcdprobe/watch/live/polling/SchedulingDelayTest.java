@@ -31,7 +31,7 @@ class SchedulingDelayTest {
   }
 
   @Test
-  void shouldNoticeThatTheWholeProcessStoodStill() {
+  void detectsPauseOfWholeProcess() {
     delays.start();
     clock.run(SECOND);
     assertThat(longest(clock.nanoTime())).isZero();
@@ -44,7 +44,7 @@ class SchedulingDelayTest {
   }
 
   @Test
-  void shouldTellHowLongItStoodStillWithinATime() {
+  void reportsLongestPauseWithinPeriod() {
     delays.woke(SECOND, SECOND + 300 * MILLI);
 
     assertThat(delays.within(0, 2 * SECOND)).isEqualTo(300 * MILLI);
@@ -55,7 +55,7 @@ class SchedulingDelayTest {
   }
 
   @Test
-  void shouldCountADelayThatNobodyHasNotedYet() {
+  void countsPauseThatIsNotRecordedYet() {
     delays.start();
     clock.run(SECOND);
     long from = clock.nanoTime();
@@ -68,7 +68,7 @@ class SchedulingDelayTest {
   }
 
   @Test
-  void shouldTakeWhatIsUsualForNoDelay() {
+  void ignoresNormalWakeUpJitter() {
     delays.woke(0, 19 * MILLI);
     delays.woke(SECOND, SECOND - 5 * MILLI);
 
@@ -76,7 +76,7 @@ class SchedulingDelayTest {
   }
 
   @Test
-  void shouldCompareTicksThatHaveWrappedRound() {
+  void handlesNanoTimeOverflow() {
     long due = Long.MAX_VALUE - 10 * MILLI;
     delays.woke(due, due + 50 * MILLI);
 

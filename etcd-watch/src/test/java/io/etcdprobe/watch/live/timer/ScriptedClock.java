@@ -11,14 +11,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clock that a test moves. Threads that sleep by it run one at a time, each when it is due. So a
- * test gives the same result every time, and hours pass in milliseconds.
+ * A clock that the test advances. Threads that sleep on it run one at a time, in the order in which they are due. This makes tests deterministic and lets hours pass in milliseconds.
  */
 public final class ScriptedClock implements SleepClock {
 
   /**
-   * The timeout for a test with this clock. It ends a hang and is no limit of speed: on a busy
-   * machine, a second of work may take a minute.
+   * The timeout for tests that use this clock. It only stops a hanging test and does not check speed, because one second of work can take a minute on a busy machine.
    */
   public static final long TEST_SECONDS = 300;
 
@@ -29,7 +27,9 @@ public final class ScriptedClock implements SleepClock {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Only the test waits for it. Each thread has a condition of its own, so that no other wakes. */
+  /**
+   * Only the test thread waits on this condition. Each sleeping thread has its own condition, so that it can be woken alone.
+   */
   private final Condition changed = lock.newCondition();
 
   private final Map<Thread, Sleeper> sleepers = new LinkedHashMap<>();
@@ -39,7 +39,9 @@ public final class ScriptedClock implements SleepClock {
   private int awake;
   private long wakeUps;
 
-  /** Threads that are due until then may run; -1 while the test lets no time pass. */
+  /**
+   * The time up to which due threads may run, or -1 while the test is not advancing the clock.
+   */
   private long end = -1;
 
   private static final class Sleeper {
@@ -53,7 +55,9 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** Begins shortly before the number of nanoseconds wraps, as it may on a real clock. */
+  /**
+   * Creates a clock that starts 20s before its nanosecond value overflows, as a real clock may.
+   */
   public ScriptedClock() {
     this.origin = Long.MAX_VALUE - 20_000_000_000L;
   }
@@ -68,18 +72,24 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** The time of day of the machine with this clock. It may jump. */
+  /**
+   * Returns the wall-clock time of the simulated local machine, which may jump.
+   */
   @Override
   public Instant instant() {
     return rightTime().plus(dayTimeError);
   }
 
-  /** The time of day of machines whose clocks never jump. */
+  /**
+   * Returns the correct wall-clock time, as seen by machines whose clocks never jump.
+   */
   public Instant rightTime() {
     return BEGIN.plusNanos(nanoTime() - origin);
   }
 
-  /** Sets the time of day, as NTP does after a wrong start. */
+  /**
+   * Sets the error of the wall clock. The time jumps, as it does when NTP corrects a clock that was wrong at boot.
+   */
   public void setDayTimeError(Duration error) {
     dayTimeError = error;
   }
@@ -105,7 +115,8 @@ public final class ScriptedClock implements SleepClock {
     lock.lock();
     try {
       awake--;
-      // Not by way of the test's thread: on a busy machine each switch waits for a processor.
+      // Wake the next thread directly, not through the test thread, because each thread switch
+      // waits for a CPU on a busy machine.
       if (awake == 0 && !wakeNext()) {
         changed.signalAll();
       }
@@ -124,7 +135,7 @@ public final class ScriptedClock implements SleepClock {
     }
     Thread thread = Thread.currentThread();
     Sleeper sleeper = register(thread, nanos);
-    // Without the lock: the condition may wait for a thread that reads this clock.
+    // Check the condition without the lock, because it may wait for a thread that reads this clock.
     boolean sleeps = false;
     try {
       sleeps = still.getAsBoolean();
@@ -142,7 +153,9 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** From now on the thread can be woken, though it does not sleep yet. */
+  /**
+   * Registers a thread as a sleeper, so that it can be woken even before it starts to sleep.
+   */
   private Sleeper register(Thread thread, long nanos) {
     lock.lock();
     try {
@@ -181,7 +194,9 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** Lets time pass. Threads that become due run. */
+  /**
+   * Advances the clock and runs the threads that become due.
+   */
   public void run(long nanos) {
     lock.lock();
     try {
@@ -196,7 +211,9 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** Wakes the thread that is due first. False if none is due until {@link #end}. */
+  /**
+   * Wakes the thread that is due first. Returns false if no thread is due by {@link #end}.
+   */
   private boolean wakeNext() {
     Map.Entry<Thread, Sleeper> next = next();
     if (next == null || next.getValue().due > end) {
@@ -212,7 +229,9 @@ public final class ScriptedClock implements SleepClock {
     return true;
   }
 
-  /** Lets time pass until the condition holds. Fails after {@code atMostNanos}. */
+  /**
+   * Advances the clock until the condition is true. Fails the test after {@code atMostNanos}.
+   */
   public void runUntil(String what, long atMostNanos, BooleanSupplier so) {
     for (long step = 10_000_000, left = atMostNanos; !so.getAsBoolean(); left -= step) {
       if (left <= 0) {
@@ -222,7 +241,9 @@ public final class ScriptedClock implements SleepClock {
     }
   }
 
-  /** Lets time pass without running any thread, as if the whole process were stopped. */
+  /**
+   * Advances the clock without running any thread, as if the whole process were paused.
+   */
   public void standStill(long nanos) {
     run(0);
     lock.lock();

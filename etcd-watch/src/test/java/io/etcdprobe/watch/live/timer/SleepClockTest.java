@@ -23,7 +23,7 @@ class SleepClockTest {
   private final SleepClock clock = SleepClock.SYSTEM;
 
   @Test
-  void nobodyWakesBeforeTheTime() throws Exception {
+  void sleepNeverReturnsEarly() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<Long>> early = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
@@ -31,7 +31,7 @@ class SleepClockTest {
         early.add(
             threads.submit(() -> {
               long start = System.nanoTime();
-              // A permit from before, as locks leave them.
+              // Leave an unused park permit behind, as locks sometimes do.
               LockSupport.unpark(Thread.currentThread());
               clock.sleep(nanos);
               return nanos - (System.nanoTime() - start);
@@ -44,7 +44,7 @@ class SleepClockTest {
   }
 
   @Test
-  void aSleepIsBrokenOffByAnInterrupt() throws Exception {
+  void interruptEndsSleep() throws Exception {
     CompletableFuture<Boolean> broken = new CompletableFuture<>();
     Thread sleeper =
         Thread.ofVirtual()
@@ -62,7 +62,7 @@ class SleepClockTest {
   }
 
   @Test
-  void whoIsInterruptedAlreadyDoesNotSleep() {
+  void sleepThrowsIfThreadIsAlreadyInterrupted() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> clock.sleep(0)).isInstanceOf(InterruptedException.class);
@@ -70,7 +70,7 @@ class SleepClockTest {
   }
 
   @Test
-  void whoIsWokenEndsTheNap() throws Exception {
+  void wakeEndsNapOfVirtualAndPlatformThreads() throws Exception {
     CompletableFuture<Boolean> woken = new CompletableFuture<>();
     for (Thread.Builder kind : List.of(Thread.ofVirtual(), Thread.ofPlatform().daemon())) {
       Thread sleeper =

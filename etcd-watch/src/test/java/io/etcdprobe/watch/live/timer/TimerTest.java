@@ -15,7 +15,7 @@ class TimerTest {
   private static final long MILLI = 1_000_000;
 
   @Test
-  void whatWasCalledOffDoesNotHappen() throws Exception {
+  void doesNotRunCanceledTask() throws Exception {
     AtomicBoolean happened = new AtomicBoolean();
     CompletableFuture<Boolean> later = new CompletableFuture<>();
     Future<?> off = Timer.after(50 * MILLI, () -> happened.set(true));

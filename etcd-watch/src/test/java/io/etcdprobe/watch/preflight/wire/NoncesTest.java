@@ -10,7 +10,7 @@ class NoncesTest {
   private static final int CLIENTS = 50_000;
 
   @Test
-  void shouldTakeEveryNewClientAndNoReplayOfALateOne() {
+  void acceptsNewNoncesAndRejectsReplaysOfRecentOnes() {
     Nonces nonces = new Nonces();
 
     for (int client = 0; client < CLIENTS; client++) {

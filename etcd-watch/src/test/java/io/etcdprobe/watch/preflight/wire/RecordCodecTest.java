@@ -32,7 +32,7 @@ class RecordCodecTest {
                   List.of(new PortCheck(2380, 9, "x")))));
 
   @Test
-  void shouldReadWhatItWrote() throws PreflightException {
+  void decodesWhatItEncoded() throws PreflightException {
     for (Message message :
         List.of(
             SEEN,
@@ -45,7 +45,7 @@ class RecordCodecTest {
   }
 
   @Property(tries = 2000)
-  void shouldRefuseEveryMessageThatWasCutOrChangedOrReadIt(@ForAll long seed) {
+  void decodesOrCleanlyRejectsTruncatedAndModifiedMessages(@ForAll long seed) {
     Random random = new Random(seed);
     byte[] bytes = RecordCodec.encode(random.nextBoolean() ? SEEN : RECORDED);
     bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length + 3));
@@ -57,7 +57,7 @@ class RecordCodecTest {
   }
 
   @Property(tries = 2000)
-  void shouldRefuseAnyBytes(@ForAll byte[] bytes) {
+  void decodesOrCleanlyRejectsAnyBytes(@ForAll byte[] bytes) {
     read(bytes);
   }
 
@@ -70,7 +70,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void shouldNotTakeMemoryForALengthThatCannotBe() {
+  void rejectsImpossibleLengthBeforeAllocatingMemory() {
     byte[] bytes = RecordCodec.encode(new Message.Step("x"));
     bytes[1] = 0x7f;
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the allocation of the measured loop: the bytes allocated by the writing thread, once a
- * second. Wanted: 0 per operation in each second, except in seconds with a segment cut.
+ * Measures how many bytes the writer thread allocates in the measurement loop, sampled once per second. The target is 0 bytes per operation, except in seconds with a WAL segment cut.
  */
 @Command(name = "allocation", description = "Counts the bytes that the measured loop allocates.")
 public final class Allocation extends Benchmark {
@@ -72,7 +71,9 @@ public final class Allocation extends Benchmark {
     return table;
   }
 
-  /** Bytes allocated by the measuring threads since their start, -1 if none runs. */
+  /**
+   * Returns the bytes that the writer threads have allocated since they started, or -1 if none is running.
+   */
   private static long allocatedBytes() {
     if (!(ManagementFactory.getThreadMXBean() instanceof com.sun.management.ThreadMXBean threads)) {
       return -1;

@@ -1,4 +1,6 @@
-/** Measures the allocation of the measuring thread, in bytes per operation. */
+/**
+ * Measures the memory allocation of the measuring thread, in bytes per operation.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench.allocation;
 

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/** Runs examples/bench/c/fsync_loop.c: the same calls as the probe's fio pattern, in C. */
+/**
+ * Runs examples/bench/c/fsync_loop.c, a C program that makes the same system calls as the probe's fio pattern.
+ */
 public final class CFsyncLoop {
 
   private static final Phase[] COLUMNS = {Phase.WRITE, Phase.WAL_FSYNC, Phase.WAL_FSYNC_RESPONSE};
@@ -26,7 +28,9 @@ public final class CFsyncLoop {
     this.program = program;
   }
 
-  /** Runs the same job as the probe, into histograms of the same precision. */
+  /**
+   * Runs the same job as the probe and records the latencies in histograms of the same precision.
+   */
   ProbeResult run(Cleanup cleanup, ProbeJob job) throws IOException {
     Path file = job.directory().resolve("c-loop.dat");
     List<String> command =
@@ -50,7 +54,11 @@ public final class CFsyncLoop {
     }
   }
 
-  /** Parses the program's output. @throws IOException if the program prints something else */
+  /**
+   * Parses the output of the C program.
+   *
+   * @throws IOException if the output does not have the expected format
+   */
   public static ProbeResult parse(BufferedReader lines) throws IOException {
     String head = lines.readLine();
     if (head == null || !head.startsWith("elapsed ")) {

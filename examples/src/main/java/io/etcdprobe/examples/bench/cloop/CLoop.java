@@ -19,11 +19,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares the probe's measured loop with a C loop of the same system calls, in alternating rounds
- * in one directory: one file of 22 MiB, an fdatasync after each write.
+ * Compares the probe's measurement loop with a C loop that makes the same system calls. The two alternate in one directory. Each writes one 22 MiB file and calls fdatasync after every write.
  *
- * <p>Wanted on a disk: p50 at most 1.02, p99 1.05, p99.9 1.15 times that of C. On tmpfs, where the
- * calls cost almost nothing: at most 1,000 ns more per operation.
+ * <p>On a disk, the target ratio to C is at most 1.02 for p50, 1.05 for p99 and 1.15 for p99.9. On tmpfs, where the calls cost almost nothing, the target is at most 1,000ns more per operation.
  */
 @Command(name = "c-loop", description = "Compares the measured loop with a C loop.")
 public final class CLoop extends Benchmark {
@@ -32,7 +30,9 @@ public final class CLoop extends Benchmark {
     LatencyFigure.MEAN, LatencyFigure.P50, LatencyFigure.P99, LatencyFigure.P999
   };
 
-  /** The first rounds are not counted: the Java virtual machine still compiles its code. */
+  /**
+   * The number of initial rounds that are not counted, because the JIT compiler is still working.
+   */
   private static final int WARMUP_ROUNDS = 2;
 
   private static final int FRESH_WARMUP_MILLIS = 300;

@@ -18,10 +18,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Sizes of the archives and packages of the last build, and the time from start to end of short
- * commands, in turns with another build.
+ * Measures the sizes of the archives and packages of the last build. It also times short commands from start to exit, alternating with another build.
  *
- * <p>The budgets are 45 MB for the archive and 0.6s for a command's start.
+ * <p>The budgets are 45 MB for the archive and 0.6s for the startup of a command.
  */
 @Command(
     name = "distribution",
@@ -95,7 +94,7 @@ public final class SizeAndStart extends Benchmark {
     double[] own = new double[starts];
     double[] other = new double[starts];
     double[] ratios = new double[starts];
-    // The first start of each reads its files from the disk.
+    // Discard the first run of each program, because it reads its files from disk.
     start(cleanup, ours, command);
     start(cleanup, theirs, command);
     for (int i = 0; i < starts; i++) {

@@ -1,4 +1,6 @@
-/** How large the files are that people install, and how soon the program in them is at work. */
+/**
+ * Measures the size of the release packages and the startup time of the program.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench.distribution;
 

@@ -12,18 +12,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A member with its data in memory, which keeps the processors as busy in the turns of the probe
- * and fio as in etcd's. Here the clients, which usually run on other machines, use more processor
- * time than etcd. The rate of puts is adjusted to reach the utilisation of etcd's turn.
+ * Runs an etcd member with its data in memory, to keep the CPUs as busy while the probe or fio is measured as while etcd is measured.
+ *
+ * <p>This is needed because the clients, which usually run on other machines, use more CPU time here than etcd does. The put rate is adjusted until the CPU utilization matches that of the etcd run.
  */
 final class BackgroundMember implements AutoCloseable {
 
   private static final Path MEMORY = Path.of("/dev/shm");
 
-  /** Interval of the adjustment. */
+  /**
+   * The time between two adjustments of the put rate.
+   */
   private static final double STEP_SECONDS = 0.5;
 
-  /** Largest change of the rate in a step. */
+  /**
+   * The largest factor by which one adjustment changes the put rate.
+   */
   private static final double LARGEST_CHANGE = 1.5;
 
   private final Cleanup cleanup = new Cleanup("bench");
@@ -33,11 +37,11 @@ final class BackgroundMember implements AutoCloseable {
   private volatile boolean ending;
 
   /**
-   * Starts the member, and its clients for as long as their warm-up takes.
+   * Starts the member and its clients, and returns when the warm-up is over.
    *
-   * @param program etcd
-   * @param busy target utilisation, by {@link ProcessorTime}
-   * @throws IOException if there is no file system in memory, or the member does not start
+   * @param program the etcd executable
+   * @param busy the target CPU utilization from 0 to 1, as measured by {@link ProcessorTime}
+   * @throws IOException if there is no in-memory file system or the member does not start
    */
   BackgroundMember(String program, Load load, double busy)
       throws IOException, InterruptedException {
@@ -73,7 +77,7 @@ final class BackgroundMember implements AutoCloseable {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     } catch (InterruptedException ended) {
-      // The turn is over.
+      // The measurement is over, so the thread exits.
     }
   }
 

@@ -14,19 +14,23 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of load on one kind of disk.
+ * One cell of the benchmark matrix, which is one load on one kind of disk.
  *
  * @param rate puts per second
- * @param bytes of a value
- * @param place what kind of file system
- * @param disturbance what other writes or limits the disk has
- * @param next whether the member is the newer etcd
+ * @param bytes the size of a value in bytes
+ * @param place the kind of file system
+ * @param disturbance the competing writes or I/O limit on the disk
+ * @param next whether the member runs the newer etcd version
  */
 record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean next) {
 
-  /** The kinds of disks. */
+  /**
+   * The file system on which a cell runs.
+   */
   enum Place {
-    /** The directory itself. */
+    /**
+     * The benchmark directory itself, without a loop device.
+     */
     OWN(null),
     EXT4(FileSystem.EXT4),
     XFS(FileSystem.XFS),
@@ -38,22 +42,32 @@ record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean n
       this.fileSystem = fileSystem;
     }
 
-    /** The file system of a loop device, null without one. */
+    /**
+     * Returns the file system of the loop device, or null if no loop device is used.
+     */
     @Nullable FileSystem fileSystem() {
       return fileSystem;
     }
   }
 
-  /** What else happens. */
+  /**
+   * The interference on the disk during the measurement.
+   */
   enum Disturbance {
     IDLE,
-    /** The block layer lets through a few hundred writes a second. */
+    /**
+     * The block layer limits the disk to a few hundred writes per second.
+     */
     THROTTLED,
-    /** Another process writes at random places of the same file system. */
+    /**
+     * Another process makes random writes to the same file system.
+     */
     NEIGHBOUR
   }
 
-  /** Each value of each property stands several times. btrfs writes from threads of its own. */
+  /**
+   * All cells. Each value of each property appears several times. No btrfs cell is throttled, because btrfs writes from its own threads.
+   */
   static final List<Cell> ALL =
       List.of(
           new Cell(20, 256, OWN, IDLE, false),
@@ -77,7 +91,9 @@ record Cell(int rate, int bytes, Place place, Disturbance disturbance, boolean n
           new Cell(2000, 256, XFS, NEIGHBOUR, true),
           new Cell(2000, 2048, BTRFS, IDLE, false));
 
-  /** For the command line, the results and the table. */
+  /**
+   * Returns the name of the cell for the command line, the results file and the tables.
+   */
   String name() {
     return (rate + "/s-" + bytes + "B-" + place + "-" + disturbance + (next ? "-next" : ""))
         .toLowerCase(Locale.ROOT);

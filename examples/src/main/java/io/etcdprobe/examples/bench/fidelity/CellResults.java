@@ -21,14 +21,15 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * The results of all turns, one JSON object a line, with every fdatasync of both sides by the
- * second. A stopped run continues from them.
+ * Stores the results of all runs as one JSON object per line. Each line has every fdatasync of etcd and the probe, grouped by second. An interrupted benchmark resumes from this file.
  */
 final class CellResults {
 
   static final LatencyFigure[] FIGURES = {LatencyFigure.MEAN, LatencyFigure.P50, LatencyFigure.P99};
 
-  /** Behind a side's name: without the waits for a processor. */
+  /**
+   * The suffix of the JSON keys whose latencies exclude the time spent waiting for a CPU.
+   */
   private static final String DISK = "_disk";
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +37,9 @@ final class CellResults {
   private final Path file;
   private final List<JsonNode> turns = new ArrayList<>();
 
-  /** Reads existing results, and ends an incomplete line of a killed run. */
+  /**
+   * Reads the existing results. If a killed benchmark left an incomplete last line, appends a newline to it.
+   */
   CellResults(Path file) throws IOException {
     this.file = file;
     if (Files.exists(file)) {
@@ -44,7 +47,7 @@ final class CellResults {
         try {
           turns.add(JSON.readTree(line));
         } catch (JsonProcessingException halfWritten) {
-          // The run was killed in the middle of this line; the turn is played again.
+          // The benchmark was killed while writing this line, so that run will be repeated.
         }
       }
       if (!Files.readString(file).endsWith("\n")) {
@@ -53,7 +56,9 @@ final class CellResults {
     }
   }
 
-  /** The turns of a cell with a complete kernel trace. */
+  /**
+   * Returns the runs of a cell that have a complete kernel trace.
+   */
   List<JsonNode> of(Cell cell) {
     return turns.stream()
         .filter(turn -> turn.path("cell").asText().equals(cell.name()))
@@ -61,7 +66,9 @@ final class CellResults {
         .toList();
   }
 
-  /** The proposal size that a turn with values of this size has found; 0 if there was none. */
+  /**
+   * Returns the proposal size that an earlier run calibrated for this value size, or 0 if there was no such run.
+   */
   int proposalBytes(int valueBytes) {
     return turns.stream()
         .filter(turn -> turn.path("value_bytes").asInt() == valueBytes)
@@ -70,12 +77,16 @@ final class CellResults {
         .orElse(0);
   }
 
-  /** The times of a side in each second of all turns of a cell, microseconds. */
+  /**
+   * Returns a program's fdatasync latencies in microseconds, with one array for each second of each run of the cell.
+   */
   List<long[]> seconds(Cell cell, Side side) {
     return seconds(cell, side.label());
   }
 
-  /** The same without the time in which the thread waited for a processor. */
+  /**
+   * Returns the same latencies as {@code seconds}, minus the time that the thread waited for a CPU.
+   */
   List<long[]> secondsOfTheDisk(Cell cell, Side side) {
     return seconds(cell, side.label() + DISK);
   }
@@ -125,7 +136,9 @@ final class CellResults {
         StandardOpenOption.APPEND);
   }
 
-  /** Both sides have to have the same number of seconds. */
+  /**
+   * Adds one array per second and pads with empty arrays, because etcd and the probe must have the same number of seconds.
+   */
   private static void put(
       ArrayNode node, List<List<Sync>> bySecond, int seconds, ToLongFunction<Sync> figure) {
     for (int second = 0; second < seconds; second++) {

@@ -14,12 +14,16 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** One round of one cell on a new file system. */
+/**
+ * Runs one round of one benchmark cell on a new file system.
+ */
 final class CellTurn {
 
   private static final int DISK_MIB = 1200;
 
-  /** Enough for the slower half of the loads, and a wall for the quicker. */
+  /**
+   * The write limit of a throttled disk. It is enough for the lighter half of the loads and is a bottleneck for the heavier half.
+   */
   private static final int WRITES_PER_SECOND = 300;
 
   private static final int NEIGHBOUR_WRITES_PER_SECOND = 100;
@@ -30,10 +34,12 @@ final class CellTurn {
   private final String etcd;
 
   /**
-   * @param directory for the files behind the disks, and for the cells without one
-   * @param trace records etcd and fio
-   * @param beside records the probe
-   * @param etcd the member's program
+   * Prepares a round.
+   *
+   * @param directory holds the backing files of the loop devices, and the data of cells without a loop device
+   * @param trace traces etcd and fio
+   * @param beside traces the probe
+   * @param etcd the etcd executable
    */
   CellTurn(Path directory, TraceFs trace, TraceFs beside, String etcd) {
     this.directory = directory;
@@ -43,18 +49,18 @@ final class CellTurn {
   }
 
   /**
-   * The result.
+   * The result of one round.
    *
-   * @param proposalBytes the probe's proposal size, for other turns with such values
-   * @param seen the kernel's record of each side; fio takes part in a cell's first turn only
+   * @param proposalBytes the probe's calibrated proposal size, which later rounds with the same value size reuse
+   * @param seen the kernel's measurements for each program. fio runs only in the first round of a cell.
    */
   record Result(int proposalBytes, Map<Side, Seen> seen) {}
 
   /**
-   * Plays a round.
+   * Runs one round.
    *
-   * @param first whether it is the cell's first
-   * @param proposalBytes what an earlier turn found for such values, 0 if there was none
+   * @param first whether this is the first round of the cell
+   * @param proposalBytes the proposal size that an earlier round calibrated for this value size, or 0 to calibrate it now
    */
   Result play(Cell cell, boolean first, int seconds, int proposalBytes) throws Exception {
     try (Cleanup cleanup = new Cleanup("bench")) {

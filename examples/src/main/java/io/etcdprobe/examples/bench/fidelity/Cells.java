@@ -18,16 +18,22 @@ import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@link Fidelity} in twenty cells: loads, file systems, neighbours and versions of etcd. */
+/**
+ * Runs the {@link Fidelity} comparison in 20 setups (cells) that vary the load, the file system, the disk interference and the etcd version.
+ */
 @Command(
     name = "fidelity-cells",
     description = "Compares the probe's fdatasyncs with etcd's, side by side, in twenty setups.")
 public final class Cells extends Benchmark {
 
-  /** Fewest events over a limit for a ratio of shares. */
+  /**
+   * The minimum number of etcd's fdatasyncs that must exceed a limit before the two fractions are compared.
+   */
   private static final int ENOUGH_EVENTS = 20;
 
-  /** Limits whose exceedances are counted, microseconds. */
+  /**
+   * The latency limits in microseconds. For each limit, the fdatasyncs that exceed it are counted.
+   */
   private static final long[] OVER_MICROS = {1_000, 4_000, 8_000};
 
   private static final PairedRatio.Estimate NOTHING =

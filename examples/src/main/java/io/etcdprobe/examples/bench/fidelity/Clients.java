@@ -5,9 +5,7 @@ import io.etcdprobe.examples.bench.parts.PutLoad;
 import java.io.IOException;
 
 /**
- * Puts values to a member until closed. They come at the rate of a load plus one a second. At
- * exactly the probe's rate, both would write with a constant phase, and one might always wait for
- * the other.
+ * Sends puts to a member until it is closed. The rate is the load's rate plus one per second. At exactly the probe's rate, the two would stay in phase, and one might always wait for the other.
  */
 final class Clients implements AutoCloseable {
 
@@ -15,7 +13,9 @@ final class Clients implements AutoCloseable {
   private final Thread thread;
   private volatile boolean ending;
 
-  /** Puts for the load's warm-up, then goes on in a thread of its own. */
+  /**
+   * Sends puts for the warm-up period, then continues in a background thread.
+   */
   Clients(String url, Load load) throws InterruptedException {
     puts = new PutLoad(url, load.valueBytes());
     puts.run(load.rate(), Math.max(1, load.warmupSeconds()));
@@ -28,11 +28,13 @@ final class Clients implements AutoCloseable {
         puts.run(rate, 1);
       }
     } catch (InterruptedException ended) {
-      // The turn is over.
+      // The measurement is over, so the thread exits.
     }
   }
 
-  /** Fails if the member refused a put. */
+  /**
+   * Throws an exception if any put has failed.
+   */
   void check() throws IOException {
     if (puts.failed() > 0) {
       throw new IOException("etcd failed " + puts.failed() + " puts");

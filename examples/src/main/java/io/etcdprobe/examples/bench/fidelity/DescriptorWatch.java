@@ -8,20 +8,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the file of each descriptor of a process, ten times a second, as etcd changes descriptors
- * at a segment cut.
+ * Tracks which file each descriptor of a process refers to. It checks ten times per second, because etcd's descriptors change at a WAL segment cut.
  */
 final class DescriptorWatch implements AutoCloseable {
 
   private static final long INTERVAL_MILLIS = 100;
 
-  /** The purpose of a file of etcd. The probe gives its files the same names. */
+  /**
+   * The purpose of an etcd file. The probe uses the same file names as etcd.
+   */
   enum Role {
     WAL,
     DATABASE,
     OTHER;
 
-    /** The role of the file that a descriptor's link names. */
+    /**
+     * Returns the role of a file, given the target of its descriptor's symbolic link.
+     */
     static Role of(String link) {
       String path = link.endsWith(" (deleted)") ? link.substring(0, link.length() - 10) : link;
       if (path.endsWith("/db")) {
@@ -72,11 +75,13 @@ final class DescriptorWatch implements AutoCloseable {
         roles.put(micros, role);
       }
     } catch (IOException closedMeanwhile) {
-      // there is no role to note
+      // The descriptor has been closed, so there is no role to record.
     }
   }
 
-  /** The file of a descriptor at a time, by the last check. */
+  /**
+   * Returns the role that a descriptor had at the given time, according to the last check before that time.
+   */
   synchronized Role role(long descriptor, long micros) {
     TreeMap<Long, Role> roles = seen.get(descriptor);
     if (roles == null) {

@@ -19,11 +19,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares the probe's fdatasyncs with etcd's. A real etcd member under a load of puts, the probe
- * at the same load, and the fio recipe alternate on one disk. All are measured by the kernel's
- * record of their fdatasyncs.
+ * Compares the probe's fdatasync latency with etcd's. Three programs take turns on one disk: a real etcd member under a put load, the probe at the same load, and the fio recipe. All three are measured with a kernel trace of their fdatasync calls.
  *
- * <p>Wanted: probe / etcd between 0.80 and 1.25 for mean, p50 and p99.
+ * <p>The target is a probe-to-etcd ratio between 0.80 and 1.25 for the mean, p50 and p99.
  */
 @Command(
     name = "fidelity",

@@ -23,12 +23,13 @@ import java.util.Set;
 import org.HdrHistogram.Histogram;
 
 /**
- * One turn of each side of the comparison, with the kernel's record of it. Each turn begins with an
- * empty directory and leaves it empty.
+ * Runs each program of the comparison once and measures it with a kernel trace. Each run starts with an empty directory and leaves it empty.
  */
 final class FidelityRound {
 
-  /** The program that writes. */
+  /**
+   * One of the programs whose writes are compared.
+   */
   enum Side {
     ETCD("etcd"),
     PROBE("probe"),
@@ -46,13 +47,13 @@ final class FidelityRound {
   }
 
   /**
-   * The kernel's record of a side.
+   * The kernel's measurements for one program.
    *
-   * @param wal the WAL's files, for fio its one file
-   * @param database bbolt's file
-   * @param proposals puts answered, or proposals made durable
-   * @param reported fdatasyncs of the WAL as the side itself reported them; empty for etcd
-   * @param complete false if the kernel lost events
+   * @param wal the calls on the WAL files, or on the single file of fio
+   * @param database the calls on the bbolt database file
+   * @param proposals the number of completed puts, or of proposals made durable
+   * @param reported the WAL fdatasync latencies that the program itself reported. It is empty for etcd and fio.
+   * @param complete false if the kernel dropped trace events
    */
   record Seen(
       SyncAccount.Files wal,
@@ -66,13 +67,19 @@ final class FidelityRound {
     }
   }
 
-  /** The load of a turn. */
+  /**
+   * The put load and the duration of one run.
+   */
   record Load(int rate, int valueBytes, int seconds, int warmupSeconds) {}
 
-  /** The events that are recorded. */
+  /**
+   * The kernel events to trace.
+   */
   static final List<String> EVENTS = TraceFs.calls("fdatasync", "write", "pwrite64");
 
-  /** With these it shows how long a thread waited for a processor. */
+  /**
+   * The scheduler events that show how long a thread waited for a CPU.
+   */
   static final List<String> SCHEDULER = List.of("sched/sched_waking", "sched/sched_switch");
 
   private static final int CALIBRATION_SECONDS = 3;
@@ -87,24 +94,31 @@ final class FidelityRound {
   private Calibration calibration;
 
   /**
-   * Settings of the other sides, from etcd's turn.
+   * The settings for the probe and fio runs, derived from the etcd run.
    *
-   * @param proposalBytes the proposal size at which the probe's WAL grows by as many bytes per
-   *     proposal as etcd's does per put. A put's request carries more than its value
-   * @param busy processor utilisation in etcd's turn, by {@link ProcessorTime}
+   * @param proposalBytes the proposal size at which the probe's WAL grows as much per proposal as etcd's WAL grows per put. It differs from the value size, because a put request contains more than the value.
+   * @param busy the CPU utilization during the etcd run, from 0 to 1, as measured by {@link ProcessorTime}
    */
   record Calibration(int proposalBytes, double busy) {}
 
-  /** Where a side runs. */
+  /**
+   * The environment in which the compared programs run.
+   */
   interface Surroundings {
 
-    /** On the path, and in no group. */
+    /**
+     * Uses the etcd on the PATH and does not move processes to a cgroup.
+     */
     Surroundings PLAIN = pid -> {};
 
-    /** Prepares a process before it begins. */
+    /**
+     * Prepares a process before it starts its work, for example by moving it to a cgroup.
+     */
     void admit(long pid) throws IOException;
 
-    /** The etcd program. */
+    /**
+     * Returns the etcd executable to run.
+     */
     default String etcd() {
       return "etcd";
     }
@@ -120,17 +134,20 @@ final class FidelityRound {
     this.calibration = new Calibration(load.valueBytes, 0);
   }
 
-  /** Takes the proposal size that {@link #calibrate} found before. */
+  /**
+   * Reuses a proposal size that {@link #calibrate} found earlier.
+   */
   void calibrated(int proposalBytes) {
     calibration = new Calibration(proposalBytes, calibration.busy);
   }
 
-  /** The present calibration. */
   Calibration calibration() {
     return calibration;
   }
 
-  /** Determines the settings of the other sides. */
+  /**
+   * Runs etcd and the probe briefly to find the proposal size and CPU utilization that match etcd's.
+   */
   void calibrate() throws Exception {
     Load shortly = new Load(load.rate, load.valueBytes, CALIBRATION_SECONDS, 2);
     double wanted = etcd(shortly).walBytesPerProposal();
@@ -152,9 +169,9 @@ final class FidelityRound {
   }
 
   /**
-   * Measures etcd and the probe while both write, each as if it were alone.
+   * Runs etcd and the probe at the same time and measures each of them separately.
    *
-   * @param beside records the probe, since the round's own trace records etcd
+   * @param beside the trace for the probe, because the round's own trace follows etcd
    */
   Map<Side, Seen> together(TraceFs beside) throws Exception {
     settle();
@@ -184,15 +201,16 @@ final class FidelityRound {
     }
   }
 
-  /** fio, with nothing beside it, as it is run before etcd is there. */
+  /**
+   * Measures fio with nothing else running, which is how users run it before they install etcd.
+   */
   Seen alone() throws Exception {
     settle();
     return fio();
   }
 
   /**
-   * Waits until the disk has finished the last turn's removals. With the discard option, the file
-   * system discards freed segments only after the commit that freed them.
+   * Waits until the disk has finished deleting the files of the previous run. With the discard mount option, the file system discards freed segments only after the commit that freed them.
    */
   private void settle() throws IOException, InterruptedException {
     try (FileChannel channel = FileChannel.open(directory)) {
@@ -252,7 +270,7 @@ final class FidelityRound {
       trace.follow(Set.of(fio.pid()));
       long from = System.nanoTime();
       FioRecipe.Syncs reported = fio.run(600);
-      // fio's one file takes the place of the WAL; fio writes and syncs nothing else on the disk.
+      // Count fio's single file as the WAL, because fio writes and syncs nothing else on the disk.
       SyncAccount account = new SyncAccount(from, System.nanoTime(), (fd, at) -> Role.WAL);
       trace.stop(account::accept);
       return seen(account, reported.count(), LatencyRecorder.emptyHistogram());

@@ -10,7 +10,9 @@ import io.etcdprobe.examples.report.Table;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/** Tables of a fidelity run's rounds: latencies, bytes written, and ratios. */
+/**
+ * Builds the tables of latencies, bytes written and ratios for the rounds of a fidelity benchmark.
+ */
 final class FidelityTables {
 
   private static final double NANOS_PER_MICRO = 1000;
@@ -94,7 +96,7 @@ final class FidelityTables {
         micros(LatencyFigure.MEAN, database),
         micros(LatencyFigure.P50, database),
         micros(LatencyFigure.P99, database));
-    // A commit makes two syncs.
+    // Each bbolt commit makes two syncs.
     double commits = database.getTotalCount() / 2.0;
     writes.row(
         round,

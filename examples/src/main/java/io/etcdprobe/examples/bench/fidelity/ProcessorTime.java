@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Processor time since boot.
+ * The CPU time since boot, from /proc/stat.
  *
- * @param all clock ticks of all processors
- * @param idle those in which a processor had nothing to do, or only waited for a disk
+ * @param all the clock ticks of all CPUs
+ * @param idle the clock ticks in which a CPU was idle or only waiting for I/O
  */
 record ProcessorTime(long all, long idle) {
 
@@ -16,7 +16,9 @@ record ProcessorTime(long all, long idle) {
   private static final int IDLE = 4;
   private static final int WAITING = 5;
 
-  /** Guests' time is in that of their processes already: see proc(5). */
+  /**
+   * The index of the first guest field. Guest time is skipped because it is already included in user time (see proc(5)).
+   */
   private static final int GUESTS = 9;
 
   static ProcessorTime now() throws IOException {
@@ -30,7 +32,9 @@ record ProcessorTime(long all, long idle) {
     }
   }
 
-  /** The processors' utilisation since then, 0 to 1. */
+  /**
+   * Returns the CPU utilization since this reading, from 0 to 1.
+   */
   double untilNow() throws IOException {
     ProcessorTime now = now();
     return now.all == all ? 0 : 1 - (double) (now.idle - idle) / (now.all - all);

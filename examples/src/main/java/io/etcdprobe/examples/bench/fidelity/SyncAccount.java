@@ -14,39 +14,45 @@ import java.util.function.BiFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Evaluates a trace of one process in a window of time: the length of each fdatasync and the bytes
- * written, separately for the WAL and the database.
+ * Computes the duration of each fdatasync and the bytes written from the kernel trace of one process. It covers one time window and counts the WAL and the database separately.
  *
- * <p>An fdatasync counts if it began and ended within the window.
+ * <p>An fdatasync counts only if it starts and ends within the window.
  */
 final class SyncAccount {
 
-  /** The calls on files of one role. */
+  /**
+   * The statistics of the system calls on all files that have the same role.
+   */
   static final class Files {
     final Histogram syncs = LatencyRecorder.emptyHistogram();
 
-    /** The fdatasyncs that began in each second of the window. */
+    /**
+     * The fdatasync calls, grouped by the second of the window in which they started.
+     */
     final List<List<Sync>> bySecond = new ArrayList<>();
 
     long writes;
     long writtenBytes;
 
-    /** Mean bytes of one write, 0 if there was none. */
+    /**
+     * Returns the mean size of a write in bytes, or 0 if there were no writes.
+     */
     double meanWriteBytes() {
       return writes == 0 ? 0 : (double) writtenBytes / writes;
     }
   }
 
   /**
-   * One fdatasync.
+   * One fdatasync call.
    *
-   * @param micros from entry to exit
-   * @param waited the part of it in which the thread could have gone on and had no processor; 0
-   *     where the trace has no scheduler events
+   * @param micros the time from entry to exit, in microseconds
+   * @param waited the microseconds of that time in which the thread was runnable but waiting for a CPU. It is 0 if the trace has no scheduler events.
    */
   record Sync(long micros, long waited) {}
 
-  /** An fdatasync that has not ended. */
+  /**
+   * An fdatasync call that has not returned yet.
+   */
   private static final class Begun {
 
     private static final long NOT_READY = -1;
@@ -83,7 +89,9 @@ final class SyncAccount {
   private boolean complete = true;
 
   /**
-   * @param roles the role of a descriptor at a time in microseconds
+   * Creates empty statistics for a time window.
+   *
+   * @param roles returns the role of a file descriptor at a given time in microseconds
    */
   SyncAccount(long fromNanos, long toNanos, BiFunction<Long, Long, Role> roles) {
     this.fromMicros = fromNanos / 1000;
@@ -177,7 +185,9 @@ final class SyncAccount {
     return found;
   }
 
-  /** Whether the record is complete; false if the kernel's buffer overflowed. */
+  /**
+   * Returns false if the kernel's trace buffer overflowed and events were lost.
+   */
   boolean complete() {
     return complete;
   }

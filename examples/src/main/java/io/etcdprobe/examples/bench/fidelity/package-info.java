@@ -1,4 +1,6 @@
-/** Compares the probe's fdatasyncs with etcd's, by the kernel's record. */
+/**
+ * Compares the probe's fdatasync latency with etcd's, as measured by a kernel trace.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench.fidelity;
 

@@ -13,7 +13,9 @@ import picocli.CommandLine.Spec;
 /** Provides the arguments and checks that all benchmarks on a real disk share. */
 public abstract class Benchmark implements Callable<Integer> {
 
-  /** The root of the clone, which {@code examples/bench/run} passes as a system property. */
+  /**
+   * The root of the repository clone, which {@code examples/bench/run} passes as a system property.
+   */
   protected static final Path ROOT = Path.of(System.getProperty("bench.root", "."));
 
   /** The default of {@code --probe}. */
@@ -49,9 +51,9 @@ public abstract class Benchmark implements Callable<Integer> {
   }
 
   /**
-   * Checks the lower limit of integer options.
+   * Checks that integer options are not below a minimum.
    *
-   * @throws ParameterException if one of them is less than {@code minimum}
+   * @throws ParameterException if an option is less than {@code minimum}
    */
   protected final void requireAtLeast(int minimum, String... options) {
     for (String option : options) {

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The machine and the disk of a benchmark, in one line. */
+/**
+ * Describes the machine and the disk of a benchmark in one line.
+ */
 public final class Host {
 
   private Host() {}

@@ -2,7 +2,9 @@ package io.etcdprobe.examples.bench.figures;
 
 import org.HdrHistogram.AbstractHistogram;
 
-/** A figure of a latency distribution, used to compare two tools. */
+/**
+ * A statistic of a latency distribution, used to compare two tools.
+ */
 public enum LatencyFigure {
   MEAN("mean", -1),
   P50("p50", 50),
@@ -22,7 +24,9 @@ public enum LatencyFigure {
     return label;
   }
 
-  /** The figure in nanoseconds; NaN for an empty histogram. */
+  /**
+   * Returns this statistic in nanoseconds, or NaN if the histogram is empty.
+   */
   public double of(AbstractHistogram histogram) {
     if (histogram.getTotalCount() == 0) {
       return Double.NaN;

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The output of a benchmark: where it ran, its tables, and notes. Text is printed as it comes. With
- * {@code --json}, one object is printed at the end instead, and progress goes to standard error.
+ * Prints the output of a benchmark, which consists of a host description, tables and notes. Text is printed immediately. With {@code --json}, a single object is printed at the end instead. Progress always goes to standard error.
  */
-@SuppressWarnings("SystemOut") // a command's output
+@SuppressWarnings("SystemOut") // This class prints a command's output.
 public final class Output {
 
   private final boolean json;
@@ -26,7 +25,9 @@ public final class Output {
     }
   }
 
-  /** Reports progress. */
+  /**
+   * Prints a progress line to standard error.
+   */
   public void progress(String line) {
     System.err.println(line);
   }

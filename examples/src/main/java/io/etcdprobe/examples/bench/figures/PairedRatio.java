@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Ratios of two sets of times that were measured side by side, second by second. Disturbances of
- * the machine affect both and cancel out; in alternating measurements they would dominate the
- * ratio.
+ * Computes ratios between two sets of latencies that were measured at the same time, second by second. Noise on the machine affects both sets and cancels out, whereas it would dominate the ratio of alternating measurements.
  *
- * <p>The interval comes from a bootstrap: whole seconds, both sides of each, are drawn again with
- * replacement, since successive times are correlated (Künsch, The jackknife and the bootstrap for
- * general stationary observations, 1989).
+ * <p>The confidence interval comes from a block bootstrap. Whole seconds are resampled with replacement, for both sets together, because successive latencies are correlated (Künsch, The jackknife and the bootstrap for general stationary observations, 1989).
  */
 public final class PairedRatio {
 
@@ -25,10 +21,10 @@ public final class PairedRatio {
   private final int[][] draws;
 
   /**
-   * Prepares the draws.
+   * Draws the bootstrap samples.
    *
-   * @param ours the times in each second
-   * @param theirs those of the other side in the same seconds
+   * @param ours the latencies of the measured program, with one array per second
+   * @param theirs the latencies of the reference program in the same seconds
    */
   public PairedRatio(List<long[]> ours, List<long[]> theirs, RandomGenerator random) {
     if (ours.size() != theirs.size()) {
@@ -45,32 +41,38 @@ public final class PairedRatio {
   }
 
   /**
-   * A ratio with its 95 % interval; NaN where there is nothing to compare.
+   * A ratio with its 95% confidence interval. The values are NaN if there is too little data to compare.
    *
-   * @param ratio ours / theirs, of all times
+   * @param ratio ours divided by theirs, computed from all latencies
    */
   public record Estimate(double ratio, double atLeast, double atMost) {}
 
-  /** A figure of the times, each as often as its second was drawn. */
+  /**
+   * Computes a statistic of the latencies, weighting each by how often its second was drawn.
+   */
   private interface Statistic {
     double of(Times times, int[] drawn);
   }
 
-  /** The ratio of the means. */
+  /**
+   * Returns the ratio of the means.
+   */
   public Estimate means() {
     return estimate(Times::mean);
   }
 
   /**
-   * The ratio of a quantile.
+   * Returns the ratio of the latencies at a quantile.
    *
-   * @param quantile 0 to 1
+   * @param quantile the quantile, from 0 to 1
    */
   public Estimate quantiles(double quantile) {
     return estimate((times, drawn) -> times.quantile(drawn, quantile));
   }
 
-  /** The ratio of the shares of times over a limit. */
+  /**
+   * Returns the ratio of the fractions of latencies that exceed a limit.
+   */
   public Estimate sharesOver(long limit) {
     return estimate((times, drawn) -> times.shareOver(drawn, limit));
   }
@@ -96,12 +98,16 @@ public final class PairedRatio {
     return RatioMedian.of(statistic.of(ours, drawn), statistic.of(theirs, drawn));
   }
 
-  /** One side's times in ascending order. */
+  /**
+   * The latencies of one program, in ascending order.
+   */
   private static final class Times {
 
     private final long[] times;
 
-    /** The second of each time. */
+    /**
+     * The second in which each latency was measured.
+     */
     private final int[] seconds;
 
     Times(List<long[]> bySecond) {

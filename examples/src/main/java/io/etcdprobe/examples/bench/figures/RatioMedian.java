@@ -3,8 +3,7 @@ package io.etcdprobe.examples.bench.figures;
 import java.util.Arrays;
 
 /**
- * How ratios of alternating rounds are summed up: by their median, so that one round that the host
- * disturbed does not decide.
+ * Summarizes the ratios of alternating rounds by their median, so that a single noisy round does not decide the result.
  */
 public final class RatioMedian {
 
@@ -12,14 +11,15 @@ public final class RatioMedian {
 
   private RatioMedian() {}
 
-  /** The ratio of two figures; NaN if there is nothing to compare with. */
+  /**
+   * Returns {@code ours / theirs}, or NaN if {@code theirs} is not positive or {@code ours} is not finite.
+   */
   public static double of(double ours, double theirs) {
     return theirs > 0 && Double.isFinite(ours) ? ours / theirs : Double.NaN;
   }
 
   /**
-   * The median; for an even number of values, the mean of the middle two. NaN values are left out.
-   * Without any value the result is NaN.
+   * Returns the median, ignoring NaN values. For an even number of values, it is the mean of the middle two. Returns NaN if there are no values.
    */
   public static double median(double... values) {
     double[] sorted =
@@ -32,12 +32,11 @@ public final class RatioMedian {
   }
 
   /**
-   * The interval that holds the true median with at least 95 % confidence, for any distribution. It
-   * leaves out the same number of values at each end. That number is found by tossing a fair coin
-   * once for each value (the sign test turned round; Conover, Practical Nonparametric Statistics,
-   * section 3.2). NaN values are left out.
+   * Returns an interval that contains the true median with at least 95% confidence, for any distribution. NaN values are ignored.
    *
-   * @return both ends; NaN if there are fewer than six values, which are too few for 95 %
+   * <p>The interval excludes the same number of values at each end. That number comes from the binomial distribution with one fair coin toss per value (the inverted sign test; Conover, Practical Nonparametric Statistics, section 3.2).
+   *
+   * @return the lower and upper bound. Both are NaN for fewer than six values, which is too few for 95% confidence.
    */
   public static double[] intervalOfMedian(double... values) {
     double[] sorted =
@@ -48,7 +47,9 @@ public final class RatioMedian {
         : new double[] {sorted[outside], sorted[sorted.length - 1 - outside]};
   }
 
-  /** How many values to leave out at each end; negative if even leaving out none is too many. */
+  /**
+   * Returns how many values to exclude at each end, or -1 if even the full range gives less than 95% confidence.
+   */
   private static int outside(int values) {
     double logOfAll = values * Math.log(2);
     double logOfWays = 0;

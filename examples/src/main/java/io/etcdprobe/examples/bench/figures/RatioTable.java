@@ -9,13 +9,13 @@ import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Latency ratios of alternating rounds. There is one row for each round. Then there are, for each
- * comparison, the median of the rounds' ratios, the interval that holds the true median with 95 %
- * (if there are enough rounds), and the ratio of the pooled samples of all rounds.
+ * Builds a table of latency ratios with one row per round. Summary rows follow for each comparison. They show the median of the ratios, its 95% confidence interval (if there are enough rounds), and the ratio of the pooled samples of all rounds.
  */
 public final class RatioTable {
 
-  /** One comparison over the rounds. */
+  /**
+   * The results of one comparison across all rounds.
+   */
   private static final class Series {
     final List<double[]> ratios = new ArrayList<>();
     final Histogram ours;
@@ -36,7 +36,9 @@ public final class RatioTable {
   private final Map<String, Series> series = new LinkedHashMap<>();
 
   /**
-   * @param base the name that everything is compared with
+   * Creates an empty table.
+   *
+   * @param base the name of the baseline that all programs are compared with
    */
   public RatioTable(String title, String base, LatencyFigure... figures) {
     this.title = title;
@@ -62,7 +64,9 @@ public final class RatioTable {
     return ratios;
   }
 
-  /** Medians of one comparison's ratios over the rounds, in the order of the figures. */
+  /**
+   * Returns the median ratios of one comparison across all rounds, one for each statistic in column order.
+   */
   double[] medians(String program) {
     return each(program, RatioMedian::median);
   }

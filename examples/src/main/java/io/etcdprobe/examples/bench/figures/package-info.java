@@ -1,6 +1,5 @@
 /**
- * What every benchmark needs to report its results: arguments, ratios with intervals, tables, the
- * machine.
+ * Contains the code that all benchmarks share: arguments, ratios with confidence intervals, tables and the host description.
  */
 @NullMarked
 package io.etcdprobe.examples.bench.figures;

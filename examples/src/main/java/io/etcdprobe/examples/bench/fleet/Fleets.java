@@ -29,14 +29,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the cost of watching hundreds of clusters with one process, compared with a Prometheus
- * that scrapes the same members and has alerts on etcd's metrics. The members are replayed from
- * recorded pages, with growing counters. Then some members hang or end, and the time until their
- * findings is compared with that of a watch of one cluster. A soak test looks for growth while
- * members come and go.
+ * Measures the cost of watching hundreds of clusters with one process. The baseline is a Prometheus server that scrapes the same members and evaluates etcd alerts. The members are simulated from recorded metrics pages with increasing counters.
  *
- * <p>Wanted: at most half of Prometheus' processor time and memory, at most one processor and 512
- * MB.
+ * <p>The benchmark then makes some members hang or exit, and compares the detection time with that of a single-cluster watch. A soak test checks that resource usage does not grow while members come and go.
+ *
+ * <p>The target is at most half of the CPU time and memory of Prometheus, and at most one CPU and 512 MB.
  */
 @Command(name = "fleet", description = "Measures the cost of watching hundreds of clusters.")
 public final class Fleets extends Benchmark {
@@ -200,7 +197,7 @@ public final class Fleets extends Benchmark {
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start()))
                 .process();
-        // Different places within a round.
+        // Inject each fault at a different point in the polling round.
         TimeUnit.MILLISECONDS.sleep(40_000 + fault * 1000L * ROUND_SECONDS / faults);
         Address member = new Address(cluster, kind.member);
         long begin = System.nanoTime();
@@ -234,7 +231,9 @@ public final class Fleets extends Benchmark {
       return false;
     }
 
-    /** The last report that a watch has printed as a whole. */
+    /**
+     * Returns the last report that a watch has printed completely.
+     */
     private JsonNode lastOf(Path reports) throws IOException {
       String text = Files.readString(reports);
       String whole = text.substring(0, text.lastIndexOf('\n') + 1).strip();
@@ -314,10 +313,14 @@ public final class Fleets extends Benchmark {
     }
   }
 
-  /** What happens to a member. The first of a cluster leads. */
+  /**
+   * A fault to inject into one member. Member 1 of each cluster is the leader.
+   */
   private record Fault(String text, int member, BiConsumer<ReplayedMembers, Address> begin) {}
 
-  /** A process that ends with the run. */
+  /**
+   * Stops a process when the benchmark run is cleaned up.
+   */
   private record Ended(Process process) implements AutoCloseable {
 
     @Override

@@ -44,9 +44,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Simulates any number of members, each at its own address in 127.0.0.0/8, with one port for gRPC
- * and one for HTTP. Clusters have three members, the first of which leads. Half of them are
- * recorded from etcd 3.4, the others from 3.5.
+ * Simulates any number of etcd members. Each has its own address in 127.0.0.0/8, with one port for gRPC and one for HTTP. Each cluster has three members, and the first is the leader. Half of the clusters replay pages recorded from etcd 3.4, and the rest from etcd 3.5.
  */
 final class ReplayedMembers implements AutoCloseable {
 
@@ -57,10 +55,10 @@ final class ReplayedMembers implements AutoCloseable {
   private static final Context.Key<Address> ADDRESS = Context.key("address");
 
   /**
-   * The member of an address.
+   * Identifies a simulated member and maps it to a loopback address.
    *
-   * @param cluster from 0
-   * @param member from 1
+   * @param cluster the cluster number, starting at 0
+   * @param member the member number within the cluster, starting at 1
    */
   record Address(int cluster, int member) {
 
@@ -80,12 +78,12 @@ final class ReplayedMembers implements AutoCloseable {
   }
 
   /**
-   * The recorded pages of one version.
+   * The pages recorded from one etcd version.
    *
-   * @param variables the page /debug/vars up to the raft machine's state
-   * @param leaderId the recorded leader's identifier
-   * @param followerId that of the recorded follower
-   * @param otherId that of the third member
+   * @param variables the start of the /debug/vars page, up to the Raft status
+   * @param leaderId the member ID of the recorded leader
+   * @param followerId the member ID of the recorded follower
+   * @param otherId the member ID of the third member
    */
   private record Recorded(
       String version,
@@ -111,17 +109,23 @@ final class ReplayedMembers implements AutoCloseable {
     }
   }
 
-  /** Some clients try HTTP at gRPC's port, which gRPC would log each time. */
+  /**
+   * The gRPC logger. It is turned off because some clients try HTTP on the gRPC port, and gRPC would log every attempt.
+   */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private final long begin = System.nanoTime();
   private final List<Recorded> recorded;
   private final Set<Address> hanging = ConcurrentHashMap.newKeySet();
 
-  /** Members whose process has ended, each with the events until then. */
+  /**
+   * The members that simulate an exited process, each with its event count at the time of the exit.
+   */
   private final Map<Address, Long> ended = new ConcurrentHashMap<>();
 
-  /** How often each member was replaced. */
+  /**
+   * The number of times that each member was replaced.
+   */
   private final Map<Address, Integer> replaced = new ConcurrentHashMap<>();
 
   private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -129,7 +133,9 @@ final class ReplayedMembers implements AutoCloseable {
   private final HttpServer http;
 
   /**
-   * @param pages the folder of recorded pages, with a folder for each version
+   * Loads the recorded pages and starts the gRPC and HTTP servers.
+   *
+   * @param pages the directory of recorded pages, with a subdirectory for each etcd version
    */
   ReplayedMembers(Path pages) throws IOException {
     recorded =
@@ -162,23 +168,31 @@ final class ReplayedMembers implements AutoCloseable {
     return http.getAddress().getPort();
   }
 
-  /** From now on the member accepts requests and answers none. */
+  /**
+   * Makes a member accept requests but never respond.
+   */
   void hang(Address member) {
     hanging.add(member);
   }
 
-  /** From now on the member refuses each request, as if its process had ended. */
+  /**
+   * Makes a member reject every request, as if its process had exited.
+   */
   void end(Address member) {
     ended.put(member, events());
   }
 
-  /** The member answers again. */
+  /**
+   * Makes a member respond normally again.
+   */
   void goOn(Address member) {
     hanging.remove(member);
     ended.remove(member);
   }
 
-  /** Another member is at this address from now on. */
+  /**
+   * Replaces the member at this address with one that has a new member ID.
+   */
   void replace(Address member) {
     replaced.merge(member, 1, Integer::sum);
   }
@@ -228,7 +242,9 @@ final class ReplayedMembers implements AutoCloseable {
     };
   }
 
-  /** The identifiers of a cluster by the recorded ones. A page names its own member most. */
+  /**
+   * Maps the recorded member IDs to those of the simulated cluster. A follower takes the ID of the recorded follower, because a page mostly refers to its own member.
+   */
   private Map<String, String> ids(Address address, Recorded of) {
     int follower = address.member == 1 ? 2 : address.member;
     return Map.of(
@@ -294,7 +310,9 @@ final class ReplayedMembers implements AutoCloseable {
     }
   }
 
-  /** Notes at which address a call came in. */
+  /**
+   * Stores the local address of each gRPC call in the context, to identify the simulated member.
+   */
   private static final class Addressed implements ServerInterceptor {
 
     @Override

@@ -12,12 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A recorded page of a real member, with growing counters and the identifiers of another cluster's
- * members.
+ * Replays a metrics page recorded from a real member, with increasing counters and the member IDs of a simulated cluster.
  */
 final class ReplayedPage {
 
-  /** Counters that grow in a healthy cluster. All others are constant, such as errors. */
+  /**
+   * Matches the counters that increase in a healthy cluster. All other metrics, such as error counts, stay constant.
+   */
   private static final Pattern GROWS =
       Pattern.compile(
           "(etcd_disk_(wal_fsync|backend_commit)_duration_seconds"
@@ -30,14 +31,20 @@ final class ReplayedPage {
   private static final Pattern SAMPLE = Pattern.compile("([a-z_]+)(\\{.*\\})? ([0-9.e+-]+)");
   private static final Pattern MEMBER = Pattern.compile("[0-9a-f]{14,16}");
 
-  /** Length of an event in a histogram's sum, seconds. */
+  /**
+   * The duration in seconds that each event adds to a histogram's sum.
+   */
   private static final double EVENT_SECONDS = 0.0004;
 
-  /** Counts the link heartbeats that a member receives, which have no sender. */
+  /**
+   * The metric that counts the bytes of received link heartbeats. These messages have no sender ID.
+   */
   private static final String LINK_HEARTBEATS =
       "etcd_network_peer_received_bytes_total{From=\"0\"}";
 
-  /** Two peers with two streams each send a link heartbeat of 30 bytes. */
+  /**
+   * The bytes received per link heartbeat interval. Two peers each send 30 bytes on each of two streams.
+   */
   private static final int LINK_HEARTBEAT_BYTES = 2 * 2 * 30;
 
   private static final double LINK_HEARTBEAT_SECONDS = 5.0 / 3;
@@ -63,11 +70,11 @@ final class ReplayedPage {
   private final List<Part> parts = new ArrayList<>();
 
   /**
-   * @param file the recorded page
+   * Parses a recorded metrics page.
    */
   ReplayedPage(Path file) throws IOException {
     for (String each : Files.readAllLines(file)) {
-      // The pages were recorded while one member was stopped.
+      // Mark all peers as active, because the pages were recorded while one member was stopped.
       String line = each.replaceFirst("^(etcd_network_active_peers\\{.*) 0$", "$1 1") + "\n";
       Matcher sample = SAMPLE.matcher(line.strip());
       boolean moves =
@@ -101,10 +108,10 @@ final class ReplayedPage {
   }
 
   /**
-   * The page now.
+   * Renders the page with the current counter values.
    *
-   * @param ids the members' identifiers by the recorded ones
-   * @param events how much each moving counter has grown
+   * @param ids maps the recorded member IDs to the simulated ones
+   * @param events the amount by which each increasing counter has grown
    */
   byte[] now(Map<String, String> ids, long events) {
     ByteArrayOutputStream page = new ByteArrayOutputStream(200_000);

@@ -16,8 +16,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Members hang, end, come back and are replaced, and clusters leave the list and return, hour after
- * hour. The resource usage of the watching process must not grow.
+ * Runs a soak test to check that the resource usage of the watching process does not grow. For hours, members hang, exit, recover and are replaced, and clusters are removed from the list and added again.
  */
 final class Soak {
 
@@ -28,9 +27,9 @@ final class Soak {
   @FunctionalInterface
   interface Roster {
     /**
-     * Writes the list anew.
+     * Writes the list of clusters again.
      *
-     * @param absent the clusters that it leaves out
+     * @param absent the clusters to omit
      */
     void write(BitSet absent) throws IOException;
   }
@@ -40,7 +39,9 @@ final class Soak {
   private final Roster roster;
   private final RandomGenerator random;
 
-  /** Members that are in trouble, with the time of its end, {@link System#nanoTime}. */
+  /**
+   * The members with an active fault, each with the {@link System#nanoTime} at which the fault ends.
+   */
   private final Map<Address, Long> troubled = new HashMap<>();
 
   private final BitSet absent = new BitSet();
@@ -53,7 +54,9 @@ final class Soak {
     this.random = random;
   }
 
-  /** Runs and returns the process's resource usage over time. */
+  /**
+   * Runs the soak test and returns the resource usage of the process over time.
+   */
   Table run(long pid, Duration length) throws IOException, InterruptedException {
     Table table =
         new Table(

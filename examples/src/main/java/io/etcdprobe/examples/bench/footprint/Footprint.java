@@ -27,9 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures a sidecar's cost: memory, processor time, bytes written and threads of a sidecar beside
- * one member of a real cluster of three. It measures the member and node_exporter (if it is
- * installed) at the same time. All are scraped every 15 s, as Prometheus does.
+ * Measures the memory, CPU time, bytes written and threads of a sidecar that runs alongside one member of a real three-member cluster. For comparison, it measures the member and node_exporter (if installed) at the same time. All are scraped every 15s, as Prometheus would do.
  *
  * <p>The budget is 80 MB of anonymous memory.
  */
@@ -131,7 +129,7 @@ public final class Footprint extends Benchmark {
     int page = sidecar.scrape().length();
     int sent = 0;
     try (Scraper scraper = sidecar.scraper()) {
-      scraper.scrape(); // the first scrape is not to be measured
+      scraper.scrape(); // warm-up scrape, not measured
       for (int i = 0; i < SCRAPES; i++) {
         Thread.sleep(BETWEEN_SCRAPES);
         long start = System.nanoTime();

@@ -1,4 +1,6 @@
-/** Measures a sidecar's cost: memory, processor time, wake-ups, traffic. */
+/**
+ * Measures the resource usage of a sidecar: memory, CPU time, threads, writes and scrape cost.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench.footprint;
 

@@ -12,15 +12,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One cluster and one kind of disk.
+ * One scenario of the forecast benchmark, which combines election timing with a pattern of disk stalls.
  *
- * @param name for the command line
- * @param timing of the cluster
- * @param stalls of its disks
+ * @param name the name used on the command line
+ * @param timing the cluster's heartbeat interval and election timeout
+ * @param stalls how the cluster's disks stall
  */
 record ForecastSetting(String name, ElectionTiming timing, StallLaw stalls) {
 
-  /** Tight timing makes events many. */
+  /**
+   * A short heartbeat interval and election timeout, which produce many events to count.
+   */
   private static final ElectionTiming TIGHT =
       new ElectionTiming(Duration.ofMillis(50), Duration.ofMillis(500));
 

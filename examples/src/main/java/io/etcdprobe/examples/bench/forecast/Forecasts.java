@@ -13,11 +13,9 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 /**
- * Verifies forecasts: for each setting, {@code disk}'s forecast of late heartbeats and lost
- * leaderships is compared with the counts of a real cluster on such disks.
+ * Checks the forecasts of the {@code disk} command. For each setting, the predicted late heartbeats and leadership losses are compared with the counts from a real cluster on the same kind of disk.
  *
- * <p>Wanted: the count lies in the forecast's interval in nine of ten cases, and the forecast is
- * within a factor of two where ten events or more were counted.
+ * <p>The target is that the count is within the forecast interval in nine of ten cases. Where at least ten events were counted, the forecast should be within a factor of two.
  */
 @Command(
     name = "forecast",
@@ -118,7 +116,8 @@ public final class Forecasts extends Benchmark {
     double low = expected.path("ci95").path(0).asDouble(Double.NaN);
     double high = expected.path("ci95").path(1).asDouble(Double.POSITIVE_INFINITY);
     double perDay = counted * DAY_SECONDS / result.seconds();
-    // None counted says only that there were fewer than three in this time (95 %).
+    // A count of zero only shows that fewer than three events were expected in this time (95%
+    // confidence).
     boolean possible =
         counted == 0
             ? low <= PoissonRate.upperLimit(0, 0.95) * DAY_SECONDS / result.seconds()

@@ -4,36 +4,43 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 
 /**
- * The random process of a disk's stalls. It is the same for all disks of a setting, with different
- * times.
+ * Describes the random process that generates disk stalls. All disks of a setting use the same process, but stall at different times.
  */
 sealed interface StallLaw {
 
-  /** The block layer lets through so many writes a second. */
+  /**
+   * A disk that the block layer limits to {@code iops} writes per second.
+   */
   record Throttled(int iops) implements StallLaw {}
 
   /**
-   * The disk stalls repeatedly.
+   * A disk that stalls repeatedly.
    *
-   * @param meanGapMillis from the end of a stall to the next one, exponential
-   * @param train how many stalls come together
-   * @param shortestMillis least length
-   * @param moreMillis mean of what comes on top
-   * @param law what comes on top
+   * @param meanGapMillis the mean time between two bursts of stalls. The gaps are exponentially distributed.
+   * @param train the number of stalls in one burst
+   * @param shortestMillis the minimum duration of a stall
+   * @param moreMillis the mean of the random time that is added to the minimum duration
+   * @param law the distribution of the added time
    */
   record Freezing(int meanGapMillis, int train, int shortestMillis, int moreMillis, Law law)
       implements StallLaw {}
 
-  /** The distribution of lengths. */
+  /**
+   * The probability distribution of stall durations.
+   */
   enum Law {
     FIXED,
     UNIFORM,
     EXPONENTIAL,
-    /** A generalised Pareto distribution of shape 0.3. */
+    /**
+     * A generalized Pareto distribution with shape 0.3, which has a heavy tail.
+     */
     HEAVY
   }
 
-  /** Makes a disk stall until its thread is interrupted. */
+  /**
+   * Applies a stall pattern to a disk. Repeated stalls continue until the thread is interrupted.
+   */
   static void run(StallLaw stalls, StallingDisk disk, SplittableRandom random)
       throws IOException, InterruptedException {
     switch (stalls) {
@@ -66,7 +73,7 @@ sealed interface StallLaw {
       case FIXED -> mean;
       case UNIFORM -> 2 * mean * random.nextDouble();
       case EXPONENTIAL -> mean * random.nextExponential();
-      // The mean of such a distribution is scale / (1 - shape).
+      // The mean of a generalized Pareto distribution is scale / (1 - shape).
       case HEAVY -> mean * 0.7 * Math.expm1(0.3 * random.nextExponential()) / 0.3;
     };
   }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that stalls for the processes of one control group. */
+/**
+ * A disk that stalls for the processes of one cgroup.
+ */
 final class StallingDisk implements AutoCloseable {
 
   private final Group group;
@@ -35,7 +37,9 @@ final class StallingDisk implements AutoCloseable {
   }
 
   /**
-   * @throws IOException if the disk did not stall
+   * Checks that the stalls were injected.
+   *
+   * @throws IOException if injecting a stall failed
    */
   void requireStalls() throws IOException {
     if (failure != null) {

@@ -21,9 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A run of one setting: a cluster of three on stalling disks, and {@code disk} on a fourth disk
- * with the same kind of stalls at other times. {@code disk} ends first; the cluster's events are
- * counted for longer.
+ * Runs one forecast setting. A three-member cluster runs on stalling disks, while the {@code disk} command runs on a fourth disk that has the same kind of stalls at different times. The command finishes first, and the cluster's events are counted for longer.
  */
 final class Trial {
 
@@ -32,7 +30,9 @@ final class Trial {
   private static final int PUTS_PER_SECOND = 20;
   private static final int VALUE_BYTES = 256;
 
-  /** What {@code disk --like} finds of a member that takes such puts. */
+  /**
+   * The proposal size that {@code disk --like} measures for a member that receives puts of {@code VALUE_BYTES}.
+   */
   private static final int PROPOSAL_BYTES = 280;
 
   private static final int SETTLING_SECONDS = 5;
@@ -48,10 +48,12 @@ final class Trial {
   private final long seed;
 
   /**
-   * @param directory where the files behind the disks lie
-   * @param etcd the etcd program
-   * @param probe the etcd-probe program
-   * @param seed of the moments when disks stall
+   * Prepares a trial.
+   *
+   * @param directory holds the backing files of the loop devices
+   * @param etcd the etcd executable
+   * @param probe the etcd-probe executable
+   * @param seed the random seed for the times of the disk stalls
    */
   Trial(ForecastSetting setting, Path directory, Path etcd, String probe, long seed) {
     this.setting = setting;
@@ -62,13 +64,13 @@ final class Trial {
   }
 
   /**
-   * The result.
+   * The forecast and the observed counts of one trial.
    *
-   * @param forecast {@code forecast} of the probe's JSON
-   * @param seconds how long the cluster was counted for
-   * @param late heartbeats that the members counted as late
-   * @param losses leaderships lost
-   * @param load what the clients got
+   * @param forecast the {@code forecast} object from the probe's JSON report
+   * @param seconds how long the cluster's events were counted
+   * @param late the number of heartbeats that the members counted as late
+   * @param losses the number of times that a leader lost its leadership
+   * @param load a summary of the clients' requests
    */
   record Result(JsonNode forecast, double seconds, long late, long losses, String load) {}
 

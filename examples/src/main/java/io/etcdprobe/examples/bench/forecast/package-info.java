@@ -1,6 +1,5 @@
 /**
- * Compares {@code disk}'s forecasts with the late heartbeats and lost leaderships of real clusters,
- * on disks with a known distribution of stalls.
+ * Compares the forecasts of the {@code disk} command with the late heartbeats and leadership losses of real clusters, on disks with a known distribution of stalls.
  */
 @NullMarked
 package io.etcdprobe.examples.bench.forecast;

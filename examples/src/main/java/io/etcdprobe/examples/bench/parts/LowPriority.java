@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives every thread of this process the lowest priority until closed. The load that a benchmark
- * puts on etcd stands for clients on other machines. With equal priority, it would compete with
- * etcd for the processors of this machine.
+ * Gives all threads of this process the lowest priority until it is closed. The benchmark's load simulates clients on other machines, so it should not compete with etcd for the CPUs of this machine.
  */
 public final class LowPriority implements AutoCloseable {
 
@@ -21,7 +19,9 @@ public final class LowPriority implements AutoCloseable {
     renice(LOWEST);
   }
 
-  /** Repeats it, for threads that were started since. */
+  /**
+   * Lowers the priority again, to include threads that have started since the last call.
+   */
   public void renew() throws IOException {
     renice(LOWEST);
   }
@@ -34,7 +34,7 @@ public final class LowPriority implements AutoCloseable {
         command.add(String.valueOf(thread.getFileName()));
       }
     }
-    // Threads may have ended meanwhile. That is the only complaint that renice can have.
+    // Ignore errors from renice. It can only fail for threads that have exited in the meantime.
     new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)

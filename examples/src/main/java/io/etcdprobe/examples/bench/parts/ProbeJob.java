@@ -13,8 +13,8 @@ import java.nio.file.Path;
 /**
  * The settings of one run of {@code etcd-probe disk}.
  *
- * @param ratePerSecond 0 for as fast as they complete
- * @param nanos measured time; 0 for until the pattern ends
+ * @param ratePerSecond the write rate, or 0 to write as fast as possible
+ * @param nanos the measurement time in nanoseconds, or 0 to run until the write pattern ends
  */
 public record ProbeJob(
     Path directory,

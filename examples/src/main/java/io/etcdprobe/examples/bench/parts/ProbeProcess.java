@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A run of the probe in a separate process, as a user starts one: only the probe's own warm-up
- * compiles the code.
+ * Runs the probe in a new JVM, as a user would. This way, only the probe's own warm-up triggers JIT compilation.
  */
 public final class ProbeProcess implements AutoCloseable {
 
@@ -46,7 +45,9 @@ public final class ProbeProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Lets the probe run to its end. */
+  /**
+   * Starts the measurement and waits for the result.
+   */
   public ProbeResult run(long timeoutSeconds) throws IOException, InterruptedException {
     process.go();
     process.await(timeoutSeconds);
@@ -59,8 +60,10 @@ public final class ProbeProcess implements AutoCloseable {
     Files.deleteIfExists(output);
   }
 
-  /** The process itself: one job in, one result out. */
-  @SuppressWarnings("SystemOut") // read by the process that started this one
+  /**
+   * Runs in the child process. Reads one job from the arguments and prints its result.
+   */
+  @SuppressWarnings("SystemOut") // The parent process reads this output.
   public static void main(String[] arguments) {
     ProbeJob job =
         new ProbeJob(

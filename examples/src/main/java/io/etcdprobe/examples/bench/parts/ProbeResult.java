@@ -14,12 +14,11 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of a run of the probe, in a form that one process can pass to another.
+ * The result of a probe run, in a form that can be passed between processes.
  *
- * @param fromNanos beginning of the measured time on {@link System#nanoTime}'s clock, which all
- *     processes of a machine share
- * @param toNanos its end
- * @param batches pairs of write and fdatasync
+ * @param fromNanos the start of the measurement on the {@link System#nanoTime} clock, which all processes on a machine share
+ * @param toNanos the end of the measurement on the same clock
+ * @param batches the number of write and fdatasync pairs
  */
 public record ProbeResult(
     long fromNanos,
@@ -45,7 +44,9 @@ public record ProbeResult(
         latency);
   }
 
-  /** Nanoseconds per proposal, including everything between the calls. */
+  /**
+   * Returns the mean time per proposal in nanoseconds, including the time between system calls.
+   */
   public double periodNanos() {
     return (double) (toNanos - fromNanos) / proposals;
   }
@@ -71,8 +72,7 @@ public record ProbeResult(
   /**
    * Parses the output of {@link #encoded}.
    *
-   * @throws IllegalArgumentException if the lines are something else; the message has the first
-   *     line
+   * @throws IllegalArgumentException if the lines are not a valid result. The message includes the lines.
    */
   static ProbeResult decode(List<String> lines) {
     long[] run = null;

@@ -8,24 +8,29 @@ import java.util.List;
 /**
  * The resources that a process has used.
  *
- * @param anonymousKib resident memory that is no file's, KiB
- * @param residentKib all resident memory, KiB
- * @param cpuSeconds processor time, in the kernel too
- * @param writtenBytes bytes that it caused to be written to disks
+ * @param anonymousKib the resident memory that is not backed by a file, in KiB
+ * @param residentKib the total resident memory, in KiB
+ * @param cpuSeconds the user and system CPU time, in seconds
+ * @param writtenBytes the bytes that the process caused to be written to disk
  */
 public record ProcessUsage(
     long anonymousKib, long residentKib, long threads, double cpuSeconds, long writtenBytes) {
 
-  /** {@code sysconf(_SC_CLK_TCK)} is 100 on every Linux that Java runs on. */
+  /**
+   * The value of {@code sysconf(_SC_CLK_TCK)}, which is 100 on every Linux platform that Java supports.
+   */
   private static final double TICKS_PER_SECOND = 100;
 
-  /** The usage so far. */
+  /**
+   * Reads the current resource usage of a process from /proc.
+   */
   public static ProcessUsage of(long pid) throws IOException {
     Path proc = Path.of("/proc", Long.toString(pid));
     List<String> status = Files.readAllLines(proc.resolve("status"));
     String stat = Files.readString(proc.resolve("stat"));
     String[] after = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-    // man 5 proc: utime and stime are fields 14 and 15, the first after the name is field 3.
+    // In proc(5), utime and stime are fields 14 and 15. Index 0 here is field 3, the first one
+    // after the process name.
     double ticks = Double.parseDouble(after[11]) + Double.parseDouble(after[12]);
     return new ProcessUsage(
         number(status, "RssAnon:"),

@@ -17,7 +17,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class PutLoad implements AutoCloseable {
 
-  /** How many puts may wait for an answer; far below the number at which etcd refuses. */
+  /**
+   * The maximum number of pending puts. It is far below the number at which etcd rejects requests.
+   */
   static final int IN_FLIGHT = 512;
 
   private static final int KEYS = 1000;
@@ -37,7 +39,9 @@ public final class PutLoad implements AutoCloseable {
     value = ByteSequence.from(bytes);
   }
 
-  /** Puts for some seconds and returns the number of puts answered in that time. */
+  /**
+   * Sends puts for the given time, waits for their responses, and returns the number that succeeded.
+   */
   public long run(double ratePerSecond, double seconds) throws InterruptedException {
     long before = answered.get();
     Semaphore room = new Semaphore(IN_FLIGHT);
@@ -60,7 +64,7 @@ public final class PutLoad implements AutoCloseable {
     return answered.get() - before;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // its end is counted
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback counts the result.
   private void put(long k, Semaphore room) {
     ByteSequence key =
         ByteSequence.from("/bench/key-%04d".formatted(k % KEYS), StandardCharsets.US_ASCII);
@@ -71,7 +75,9 @@ public final class PutLoad implements AutoCloseable {
         });
   }
 
-  /** Puts that etcd refused or lost. */
+  /**
+   * Returns the number of puts that failed.
+   */
   public long failed() {
     return failed.get();
   }

@@ -9,9 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Scrapes {@code /metrics} as Prometheus does: over one connection that stays open, compressed, in
- * the OpenMetrics format. It only reads the answer to its end. So the time measured is almost only
- * the server's and the kernel's, and hardly the client's.
+ * Scrapes {@code /metrics} the way Prometheus does, with a persistent connection, compression and the OpenMetrics format. It reads the response without parsing the body, so the measured time is almost entirely spent in the server and the kernel.
  */
 public final class Scraper implements AutoCloseable {
 
@@ -24,7 +22,7 @@ public final class Scraper implements AutoCloseable {
   private final byte[] answer = new byte[1 << 20];
 
   /**
-   * @param port of the loopback interface
+   * Connects to a port on the loopback interface.
    */
   Scraper(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -42,7 +40,9 @@ public final class Scraper implements AutoCloseable {
             .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Scrapes once and returns how many bytes of body were sent. */
+  /**
+   * Scrapes once and returns the size of the response body in bytes, as it was sent.
+   */
   public int scrape() throws IOException {
     socket.getOutputStream().write(request);
     int read = 0;
@@ -66,7 +66,9 @@ public final class Scraper implements AutoCloseable {
     return more;
   }
 
-  /** Where the body begins; -1 if the head is not complete yet. */
+  /**
+   * Returns the offset of the body, or -1 if the headers are not complete yet.
+   */
   private int body(int read) {
     for (int i = 3; i < read; i++) {
       if (answer[i] == '\n' && answer[i - 2] == '\n' && answer[i - 1] == '\r') {

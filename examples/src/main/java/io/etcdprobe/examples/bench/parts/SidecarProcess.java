@@ -11,12 +11,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A real sidecar with its default settings, on a free port of the loopback interface. */
+/**
+ * Runs a real sidecar with its default settings, on a free port of the loopback interface.
+ */
 public final class SidecarProcess implements AutoCloseable {
 
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 
-  /** The gRPC requests to every member, whatever the sidecar's options are. */
+  /**
+   * The gRPC requests that the sidecar sends to every member, regardless of its options.
+   */
   private static final List<String> QUESTIONS =
       List.of("status", "linearizable-read", "serializable-read");
 
@@ -26,12 +30,11 @@ public final class SidecarProcess implements AutoCloseable {
   private final String url;
 
   /**
-   * Starts the sidecar and waits for its first report and for answers of every member to all
-   * requests.
+   * Starts the sidecar. Waits until it has produced its first report and every member has responded to each kind of request.
    *
-   * @param program the command
-   * @param endpoints endpoints of the members, the one beside it first
-   * @param directory where its probe writes
+   * @param program the etcd-probe executable
+   * @param endpoints the endpoints of the members, with the sidecar's local member first
+   * @param directory the directory that the sidecar's disk probe writes to
    */
   public SidecarProcess(String program, List<String> endpoints, Path directory)
       throws IOException, InterruptedException {
@@ -67,7 +70,9 @@ public final class SidecarProcess implements AutoCloseable {
     }
   }
 
-  /** Whether at least this many members answered each latest request. */
+  /**
+   * Returns whether at least the given number of members responded to the latest request of each kind.
+   */
   public boolean answered(int members) throws IOException, InterruptedException {
     List<String> lines = scrape().lines().toList();
     for (String question : QUESTIONS) {
@@ -94,7 +99,9 @@ public final class SidecarProcess implements AutoCloseable {
     return get("/metrics").body();
   }
 
-  /** A scraper of the sidecar. The caller closes it. */
+  /**
+   * Returns a new scraper for the sidecar. The caller must close it.
+   */
   public Scraper scraper() throws IOException {
     return new Scraper(port);
   }

@@ -5,28 +5,30 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A context switch in the output of tracefs:
+ * A context switch in the tracefs output, for example:
  *
  * <pre>
- *   java-31  [001] d..2.  4094.805711: sched_switch: prev_comm=java prev_pid=31 prev_prio=120
+ * java-31  [001] d..2.  4094.805711: sched_switch: prev_comm=java prev_pid=31 prev_prio=120
  *     prev_state=S ==&gt; next_comm=swapper/1 next_pid=0 next_prio=120
  * </pre>
  *
- * @param micros microseconds on the trace's clock
- * @param previous the thread that had the processor, 0 if none
- * @param ready whether that thread was still runnable (preempted)
- * @param next the thread that has it now, 0 if none
+ * @param micros the time on the trace clock, in microseconds
+ * @param previous the ID of the thread that left the CPU, or 0 if the CPU was idle
+ * @param ready whether the previous thread was still runnable, which means it was preempted
+ * @param next the ID of the thread that now runs, or 0 if the CPU is idle
  */
 public record SwitchLine(long micros, int previous, boolean ready, int next) {
 
-  // A thread's name may hold any text; the text around it may not.
+  // A thread name can contain any text, so the pattern relies on the fixed text around it.
   private static final Pattern SHAPE =
       Pattern.compile(
           "^.*-\\d{1,9}\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}): sched_switch:"
               + " prev_comm=.* prev_pid=(\\d{1,9}) prev_prio=-?\\d+ prev_state=(R?)\\S*"
               + " ==> next_comm=.* next_pid=(\\d{1,9}) next_prio=-?\\d+$");
 
-  /** Reads a line; null for comments, other events and all lines of another shape. */
+  /**
+   * Parses a line. Returns null for comments, other events and lines in any other format.
+   */
   public static @Nullable SwitchLine parse(String line) {
     Matcher shape = SHAPE.matcher(line);
     return shape.matches()

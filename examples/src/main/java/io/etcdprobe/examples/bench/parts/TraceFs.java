@@ -13,8 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Records events of some processes with the kernel's tracing, in a separate trace instance. Its
- * clock is CLOCK_MONOTONIC, the clock of {@link System#nanoTime}.
+ * Records kernel events of selected processes in a separate tracefs instance. The trace uses CLOCK_MONOTONIC, which is also the clock of {@link System#nanoTime}.
  */
 public final class TraceFs implements AutoCloseable {
 
@@ -27,9 +26,9 @@ public final class TraceFs implements AutoCloseable {
   private final Path instance;
 
   /**
-   * Creates the instance. Nothing is recorded before {@link #follow}.
+   * Creates the tracefs instance. Nothing is recorded until {@link #follow} is called.
    *
-   * @param events names as below {@code events}: {@code sched/sched_switch}
+   * @param events the event paths relative to the {@code events} directory, such as {@code sched/sched_switch}
    */
   public TraceFs(List<String> events) throws IOException {
     instance =
@@ -54,9 +53,9 @@ public final class TraceFs implements AutoCloseable {
   }
 
   /**
-   * The events of entry to and exit from system calls.
+   * Returns the names of the entry and exit events for the given system calls.
    *
-   * @param calls names without {@code sys_}
+   * @param calls the system call names, without the {@code sys_} prefix
    */
   public static List<String> calls(String... calls) {
     return Stream.of(calls)
@@ -64,7 +63,9 @@ public final class TraceFs implements AutoCloseable {
         .toList();
   }
 
-  /** Why these events cannot be recorded here; empty if they can. */
+  /**
+   * Returns the reason why these events cannot be traced on this machine, or an empty string if they can.
+   */
   public static String missing(List<String> events) {
     for (String event : events) {
       if (!Files.isDirectory(ROOT.resolve("events").resolve(event))) {
@@ -80,7 +81,9 @@ public final class TraceFs implements AutoCloseable {
     return Files.isWritable(ROOT.resolve("instances")) ? "" : ROOT + "/instances: root needed";
   }
 
-  /** Discards all records, and records these threads and their children from now on. */
+  /**
+   * Clears the trace and starts recording the given threads and their children.
+   */
   public void follow(Set<? extends Number> threads) throws IOException {
     put("tracing_on", "0");
     put("trace", "");
@@ -88,10 +91,12 @@ public final class TraceFs implements AutoCloseable {
     put("tracing_on", "1");
   }
 
-  /** Stops recording and passes on the lines in the order of time. */
+  /**
+   * Stops recording and passes the trace lines to the reader in chronological order.
+   */
   public void stop(Consumer<String> reader) throws IOException {
     put("tracing_on", "0");
-    // A thread's name may be any bytes.
+    // Read as ISO-8859-1, because a thread name can contain any bytes.
     try (Stream<String> lines =
         Files.lines(instance.resolve("trace"), StandardCharsets.ISO_8859_1)) {
       lines.forEach(reader);

@@ -5,27 +5,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One system call's entry or exit in the output of tracefs:
+ * The entry or exit of one system call in the tracefs output, for example:
  *
  * <pre>
- *   etcd-9787    [001] .....  4094.805711: sys_fdatasync(fd: 6)
- *   etcd-9787    [001] .....  4094.806286: sys_fdatasync -&gt; 0x0
+ * etcd-9787    [001] .....  4094.805711: sys_fdatasync(fd: 6)
+ * etcd-9787    [001] .....  4094.806286: sys_fdatasync -&gt; 0x0
  * </pre>
  *
- * @param thread the calling thread
- * @param micros microseconds on the trace's clock
- * @param call the call's name without {@code sys_}
- * @param entry whether it is the entry
- * @param descriptor the file descriptor of an entry, -1 if it has no descriptor
- * @param count the bytes of an entry of write or pwrite64, -1 for other calls
- * @param result the result of an exit, 0 of an entry
+ * @param thread the ID of the calling thread
+ * @param micros the time on the trace clock, in microseconds
+ * @param call the name of the system call, without the {@code sys_} prefix
+ * @param entry true for an entry, false for an exit
+ * @param descriptor the file descriptor argument of an entry, or -1 if there is none
+ * @param count the byte count argument of a write or pwrite64 entry, or -1 for other lines
+ * @param result the return value for an exit, or 0 for an entry
  */
 public record TraceLine(
     int thread, long micros, String call, boolean entry, long descriptor, long count, long result) {
 
-  // A thread's name may hold anything, even blanks, dashes and brackets. The greedy start makes
-  // sure that the last "-PID [CPU] flags seconds.micros: sys_" is taken, which is the real one.
-  // Only arguments follow it.
+  // A thread name can contain anything, including spaces, dashes and brackets. The greedy prefix
+  // makes the pattern match the last "-PID [CPU] flags seconds.micros: sys_". That is the real one,
+  // because only arguments follow it.
   private static final Pattern SHAPE =
       Pattern.compile(
           "^.*-(\\d{1,9})\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}):"
@@ -37,7 +37,9 @@ public record TraceLine(
   private static final Pattern COUNT =
       Pattern.compile("(?:^|, )count: (0x)?([0-9a-f]{1,15})(?:,|$)");
 
-  /** Reads a line; null for comments, other events and all lines of another shape. */
+  /**
+   * Parses a line. Returns null for comments, other events and lines in any other format.
+   */
   public static @Nullable TraceLine parse(String line) {
     if (line.startsWith("#")) {
       return null;
@@ -72,7 +74,9 @@ public record TraceLine(
         : Long.parseLong(text);
   }
 
-  /** Whether the line reports lost events because of a full buffer. */
+  /**
+   * Returns whether the line reports that events were lost because the buffer was full.
+   */
   public static boolean reportsLoss(String line) {
     if (line.startsWith("CPU:")) {
       return line.contains("[LOST ");

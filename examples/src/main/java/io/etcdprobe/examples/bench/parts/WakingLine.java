@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread that becomes runnable, in the output of tracefs:
+ * An event in the tracefs output that shows a thread becoming runnable, for example:
  *
  * <pre>
- *   java-31  [001] d..2.  4094.805711: sched_waking: comm=etcd pid=77 prio=120 target_cpu=000
+ * java-31  [001] d..2.  4094.805711: sched_waking: comm=etcd pid=77 prio=120 target_cpu=000
  * </pre>
  *
- * @param micros microseconds on the trace's clock
+ * @param micros the time on the trace clock, in microseconds
  */
 public record WakingLine(long micros, int thread) {
 
@@ -20,7 +20,9 @@ public record WakingLine(long micros, int thread) {
           "^.*-\\d{1,9}\\s+\\[\\d{1,5}\\]\\s+\\S+\\s+(\\d{1,12})\\.(\\d{6}): sched_waking:"
               + " comm=.* pid=(\\d{1,9}) prio=-?\\d+ target_cpu=\\d+$");
 
-  /** Reads a line; null for comments, other events and all lines of another shape. */
+  /**
+   * Parses a line. Returns null for comments, other events and lines in any other format.
+   */
   public static @Nullable WakingLine parse(String line) {
     Matcher shape = SHAPE.matcher(line);
     return shape.matches()

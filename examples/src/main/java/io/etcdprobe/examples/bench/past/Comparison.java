@@ -14,7 +14,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs programs in turns and compares their time and peak memory.
+ * Runs programs in alternating order and compares their run time and peak memory.
  *
  * @param scratch a directory for the programs' output
  */
@@ -30,7 +30,9 @@ record Comparison(Cleanup cleanup, Path scratch, Output out, int rounds) {
 
   private record Cost(double seconds, double megabytes, int status) {}
 
-  /** Prints a table that compares the first side with each side, all on this many CPUs. */
+  /**
+   * Runs each program on the given number of CPUs and prints a table that compares the first program with each of them.
+   */
   void run(String title, int cpus, List<Side> sides) throws IOException, InterruptedException {
     Cost[][] costs = new Cost[sides.size()][rounds];
     for (int round = 0; round < rounds; round++) {
@@ -58,7 +60,7 @@ record Comparison(Cleanup cleanup, Path scratch, Output out, int rounds) {
           median(round -> ours[round].seconds / theirs[round].seconds),
           median(round -> theirs[round].megabytes),
           median(round -> ours[round].megabytes / theirs[round].megabytes),
-          // A program that fails is fast too.
+          // Show the exit status, because a program that fails also looks fast.
           IntStream.range(0, rounds).map(round -> theirs[round].status).max().orElseThrow());
     }
     out.table(table);
@@ -74,7 +76,7 @@ record Comparison(Cleanup cleanup, Path scratch, Output out, int rounds) {
     long begin = System.nanoTime();
     Process process =
         new ProcessBuilder(pinned)
-            // grep stops at its first match if it writes to /dev/null.
+            // Write to a file, because grep stops at the first match if its output is /dev/null.
             .redirectOutput(scratch.resolve("out").toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();

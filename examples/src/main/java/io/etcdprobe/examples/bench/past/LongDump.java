@@ -12,8 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes a synthetic Prometheus dump of three members scraped each 15 s: every series of a real
- * member's page, with a sample for each scrape.
+ * Writes a synthetic Prometheus dump of three members that are scraped every 15s. It contains every series from a real member's metrics page, with one sample per scrape.
  */
 final class LongDump {
 
@@ -23,7 +22,9 @@ final class LongDump {
 
   private LongDump() {}
 
-  /** Writes the dump of so many hours, and returns its length in bytes. */
+  /**
+   * Writes a dump that covers the given number of hours, and returns its size in bytes.
+   */
   static long write(String clientUrl, Path file, int hours)
       throws IOException, InterruptedException {
     List<String> page = page(clientUrl);

@@ -15,10 +15,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes long logs from short real ones. */
+/**
+ * Generates long logs by repeating short real logs.
+ */
 final class LongLog {
 
-  /** The directory with the real logs of three members, below the root of the clone. */
+  /**
+   * The directory with the real logs of three members, relative to the repository root.
+   */
   static final String SAMPLES =
       "etcd-watch/src/test/resources/io/etcdprobe/watch/explain/log/3.5.30";
 
@@ -31,10 +35,10 @@ final class LongLog {
   private LongLog() {}
 
   /**
-   * Writes the lines of the sample once a day, with slow requests in between, as in most long logs.
+   * Writes a log that repeats the sample once per simulated day, with slow-request lines in between, as in most long logs.
    *
-   * @param bytes its least length
-   * @return its length
+   * @param bytes the minimum size of the log
+   * @return the size of the log in bytes
    */
   static long write(Path sample, Path file, long bytes) throws IOException {
     List<String> all = Files.readAllLines(sample);
@@ -42,7 +46,7 @@ final class LongLog {
     while (ready < all.size() && !all.get(ready).contains("ready to serve")) {
       ready++;
     }
-    // Hourly starts of the member would be unrealistic.
+    // Skip the startup lines, because repeated restarts would be unrealistic.
     List<String> lines = ready == all.size() ? all : all.subList(ready + 1, all.size());
     long written = 0;
     try (BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
@@ -60,7 +64,9 @@ final class LongLog {
     return written;
   }
 
-  /** Repeats the whole sample at an interval, including the member's start, up to this size. */
+  /**
+   * Writes a crash-loop log of the given size by repeating the whole sample, including startup, at the given interval.
+   */
   static void restarts(Path sample, Path file, long bytes, Duration interval) throws IOException {
     List<String> lines = Files.readAllLines(sample);
     long written = 0;
@@ -75,7 +81,9 @@ final class LongLog {
     }
   }
 
-  /** Writes the lines of a log in another form, as many as make a file of this size. */
+  /**
+   * Copies the lines of a log, converting each to another format, until the output reaches the given size.
+   */
   static void wrap(Path log, Path file, long bytes, UnaryOperator<String> form) throws IOException {
     long written = 0;
     try (BufferedReader lines = Files.newBufferedReader(log);

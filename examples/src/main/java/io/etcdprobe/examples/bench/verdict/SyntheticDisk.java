@@ -3,39 +3,63 @@ package io.etcdprobe.examples.bench.verdict;
 import java.util.SplittableRandom;
 
 /**
- * A disk with random latencies. The distribution itself is random, too. For one thread.
+ * Simulates a disk with random latencies. The parameters of the latency distribution are also random. This class is not thread-safe.
  *
- * <p>Medians are between 0.2 and 40 ms, so about a third of the disks is near a limit.
+ * <p>The median latency is between 0.2ms and 40ms, so about a third of the disks are close to a limit.
  */
 final class SyntheticDisk {
 
   private static final double SECOND = 1e9;
   private static final double MILLI = 1e6;
 
-  /** How many fdatasyncs etcd's load has in 20 s, with 150 appends and 9 commits a second. */
+  /**
+   * The number of fdatasync calls that etcd's load makes in 20s, at 150 appends and 9 commits per second.
+   */
   private static final long CREDIT = 20 * (150 + 2 * 9);
 
-  /** The shape of the latencies. */
+  /**
+   * The latency pattern of a simulated disk.
+   */
   enum Kind {
-    /** A log-normal body and a heavy tail (Pareto). */
+    /**
+     * Latencies are mostly log-normal, with a heavy Pareto tail.
+     */
     TAIL("log-normal with a heavy tail", false),
-    /** It slows down within a minute, by at most a half. */
+    /**
+     * Latency increases by up to 50% during the first minute.
+     */
     DRIFT("slower and slower", false),
-    /** A credit of fast writes lasts for 20 s of etcd's load; then it is several times slower. */
+    /**
+     * Burst credits keep the disk fast for 20s of etcd's load. After that, it is several times slower.
+     */
     CREDIT("credit that ends after 20 s", false),
-    /** At regular times all writes wait for some milliseconds. */
+    /**
+     * At regular intervals, all writes stall for several milliseconds.
+     */
     PERIODIC("periodic stalls", false),
-    /** Two log-normal humps; a write tends to be on the same hump as the write before it. */
+    /**
+     * Latencies have two log-normal modes, and a write tends to be in the same mode as the previous write.
+     */
     TWO_HUMPS("two humps", false),
-    /** No more than so many writes a second. */
+    /**
+     * The number of writes per second is capped.
+     */
     CAP("cap on writes", true),
-    /** The same, but writes that were not made are a credit. */
+    /**
+     * Writes per second are capped, but unused capacity accumulates as burst credits.
+     */
     REFILL("cap with a credit that fills again", true),
-    /** A write after a pause has to wake the device. */
+    /**
+     * The first write after an idle period must wait for the device to wake up.
+     */
     SLEEP("sleeps between writes", false),
-    /** Some commits take long while the log's writes do not. */
+    /**
+     * Some database commits are slow, but WAL writes are not.
+     */
     DATABASE("only some commits are slow", false),
-    /** After 20 s the disk is several times slower, however much was written. */
+    /**
+     * After 20s, the disk becomes several times slower, regardless of how much was written.
+     */
     LATER("slow from the 20th second on", false);
 
     private final String text;
@@ -50,7 +74,9 @@ final class SyntheticDisk {
       return text;
     }
 
-    /** Whether writes wait for a credit, which takes longer than a minute to settle. */
+    /**
+     * Returns whether the write rate is capped. Such a disk takes more than a minute to reach a steady state.
+     */
     boolean capped() {
       return capped;
     }
@@ -81,8 +107,10 @@ final class SyntheticDisk {
   private double waited;
 
   /**
-   * @param law seed of the distribution: the same seed gives the same distribution
-   * @param run seed of the events of one run
+   * Creates a disk of the given kind.
+   *
+   * @param law the seed for the distribution's parameters. The same seed gives the same distribution.
+   * @param run the seed for the individual latencies of one run
    */
   SyntheticDisk(Kind kind, long law, long run) {
     SplittableRandom drawn = new SplittableRandom(law);
@@ -115,9 +143,9 @@ final class SyntheticDisk {
   }
 
   /**
-   * Returns how long an fdatasync takes.
+   * Returns the latency of the next fdatasync in nanoseconds.
    *
-   * @param nanos time since the run began
+   * @param nanos the time since the run started
    */
   long fsyncNanos(double nanos) {
     double body = median * Math.exp(sigma * random.nextGaussian());
@@ -143,9 +171,9 @@ final class SyntheticDisk {
   }
 
   /**
-   * Returns how long a commit of two fdatasyncs takes.
+   * Returns the latency of the next commit, which makes two fdatasync calls, in nanoseconds.
    *
-   * @param nanos time since the run began
+   * @param nanos the time since the run started
    */
   long commitNanos(double nanos) {
     double slow = kind == Kind.DATABASE && random.nextDouble() < slowCommits ? stall : 0;
@@ -158,12 +186,16 @@ final class SyntheticDisk {
     return nanos;
   }
 
-  /** What the last fdatasync waited because of the writes before it, or because there were none. */
+  /**
+   * Returns how long the last fdatasync waited for write credits or for the device to wake up.
+   */
   double waitedNanos() {
     return waited;
   }
 
-  /** Most writes a second in the long run; infinite without a cap. */
+  /**
+   * Returns the maximum sustained writes per second, or infinity if the disk has no cap.
+   */
   double cap() {
     return kind.capped() ? perSecond : Double.POSITIVE_INFINITY;
   }

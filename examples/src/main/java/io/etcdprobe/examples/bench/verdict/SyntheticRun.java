@@ -26,10 +26,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code disk} on a synthetic disk. There are 150 proposals a second; those that have
- * arrived form a batch. A commit of two fdatasyncs begins 100 ms after the last commit's end. Four
- * times a second the run checks whether it may end. A burst of writes back to back follows, unless
- * the warm-up had one that showed headroom.
+ * Simulates one run of the {@code disk} command on a synthetic disk.
+ *
+ * <p>Proposals arrive at 150 per second, and all pending proposals are written as one batch. A commit with two fdatasync calls starts 100ms after the previous commit ends. Four times per second, the run checks whether it can stop early. A burst of back-to-back writes follows, unless a burst during the warm-up has already shown headroom.
  */
 final class SyntheticRun {
 
@@ -38,7 +37,9 @@ final class SyntheticRun {
   private static final double SECOND = 1e9;
   private static final double BETWEEN = SECOND / 150;
 
-  /** After this time {@code disk} goes on only while a disk may still pass. */
+  /**
+   * After this time, {@code disk} continues only if the disk can still pass.
+   */
   private static final double ENOUGH = 50 * SECOND;
 
   private static final double SETTLED = 20 * SECOND;
@@ -63,7 +64,9 @@ final class SyntheticRun {
   private @Nullable SequentialIops rate;
 
   /**
-   * @param judged whether to compute a verdict, and not only shares
+   * Creates a run on the given disk.
+   *
+   * @param judged whether to compute a verdict in addition to the fractions of slow calls
    */
   SyntheticRun(SyntheticDisk disk, boolean judged) {
     this.disk = disk;
@@ -71,9 +74,9 @@ final class SyntheticRun {
   }
 
   /**
-   * Warms up as {@code disk} does.
+   * Warms up the same way as the {@code disk} command.
    *
-   * @param earlyBurst whether there is an early burst if the disk is quick enough for it
+   * @param earlyBurst whether to run an early burst if the disk is fast enough for it
    */
   void warmUp(boolean earlyBurst) {
     run(SECOND, false);
@@ -126,7 +129,9 @@ final class SyntheticRun {
     return nanos;
   }
 
-  /** Begins the measured time anew. The disk remains as it is. */
+  /**
+   * Discards the measurements so far and restarts the measurement period. The disk keeps its state.
+   */
   void forget() {
     fsync = LatencyRecorder.emptyHistogram();
     commits = LatencyRecorder.emptyHistogram();
@@ -136,19 +141,19 @@ final class SyntheticRun {
   }
 
   /**
-   * Measures until a moment, or until the verdict is certain.
+   * Measures until the verdict is certain or the time limit is reached.
    *
-   * @param nanos longest measured time
+   * @param nanos the maximum measurement time
    */
   void measure(double nanos) {
     run(begin + nanos, true);
   }
 
   /**
-   * Runs, or continues to run.
+   * Advances the simulation.
    *
-   * @param nanos until when
-   * @param untilCertain whether the run ends as soon as the verdict is certain
+   * @param nanos the simulated time at which to stop
+   * @param untilCertain whether to stop as soon as the verdict is certain
    */
   void run(double nanos, boolean untilCertain) {
     double look = now + LOOK;
@@ -198,7 +203,9 @@ final class SyntheticRun {
     }
   }
 
-  /** The writes back to back after the run, until the verdict on the rate is certain. */
+  /**
+   * Simulates the back-to-back writes after the run, until the verdict on the write rate is certain.
+   */
   private SequentialIops burst() {
     WriteCounter writes = new WriteCounter();
     double began = now;
@@ -221,7 +228,9 @@ final class SyntheticRun {
     return writes.rate((long) (now - began));
   }
 
-  /** The verdict that {@code disk} gives. */
+  /**
+   * Returns the verdict that the {@code disk} command would give.
+   */
   Verdict verdict() {
     long measured = (long) (now - begin);
     Map<Bound, Status> certain = decided ? early.certain() : Map.of();
@@ -243,17 +252,23 @@ final class SyntheticRun {
         3);
   }
 
-  /** How long it took so far, nanoseconds. */
+  /**
+   * Returns the simulated time so far, in nanoseconds.
+   */
   double nanos() {
     return now;
   }
 
-  /** The share of fdatasyncs that took this long or longer. */
+  /**
+   * Returns the fraction of fdatasync calls that took at least the given time.
+   */
   double fsyncShare(double nanos) {
     return share(fsync, nanos);
   }
 
-  /** The share of commits that took this long or longer. */
+  /**
+   * Returns the fraction of commits that took at least the given time.
+   */
   double commitShare(double nanos) {
     return share(commits, nanos);
   }
@@ -265,7 +280,9 @@ final class SyntheticRun {
             / histogram.getTotalCount();
   }
 
-  /** Durable writes per second, one after the other, when a credit of fast ones is spent. */
+  /**
+   * Returns the sustained rate of sequential durable writes per second, after any burst credits are used up.
+   */
   double writesPerSecond() {
     return Math.min(disk.cap(), settledWrites * SECOND / settledSum);
   }

@@ -24,13 +24,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Measures the error rate of verdicts and the time until they are certain. Synthetic disks are
- * measured like real ones, with and without an early burst. The true values come from ten further
- * minutes.
+ * Measures how often the verdicts of {@code disk} are wrong and how long they take. Synthetic disks are measured like real ones, with and without an early burst. The true values come from ten more minutes of simulation.
  *
- * <p>A verdict is wrong if it passes a disk with a bound beyond its limit, or fails a bound that is
- * within its limit. If the true share of a bound is within a tenth of the limit, either verdict is
- * right.
+ * <p>A verdict is wrong if it passes a disk with a metric beyond its limit, or fails a metric that is within its limit. If the true value is within 10% of the limit, either verdict counts as correct.
  */
 @Command(
     name = "verdict",
@@ -39,12 +35,16 @@ public final class Verdicts implements Callable<Integer> {
 
   private static final double MINUTE = 60e9;
 
-  /** The default of {@code disk --duration}, nanoseconds. */
+  /**
+   * The default of {@code disk --duration}, in nanoseconds.
+   */
   private static final double LONGEST = 100e9;
 
   private static final int TRUTH_RUNS = 10;
 
-  /** A value this near to a limit may be judged either way. */
+  /**
+   * A value within this factor of a limit may be judged either way.
+   */
   private static final double NEAR = 1.1;
 
   private static final double P99 = 0.01;
@@ -60,7 +60,9 @@ public final class Verdicts implements Callable<Integer> {
   @Option(names = "--json", description = "print one JSON object instead of tables")
   boolean json;
 
-  /** The results of one rule for the disks of one kind. */
+  /**
+   * Counts the verdicts for the disks of one kind, either with or without an early burst.
+   */
   private static final class Count {
     private int disks;
     private int passedWrongly;
@@ -90,12 +92,16 @@ public final class Verdicts implements Callable<Integer> {
     }
   }
 
-  /** The true state of a bound: the best and the worst status that is right for it. */
+  /**
+   * The range of statuses that count as correct for one metric, from best to worst.
+   */
   private record Truth(Status best, Status worst) {
 
     /**
-     * @param soft the true value divided by the soft limit; 1 or more is beyond it
-     * @param hard the same for the hard limit
+     * Returns the correct statuses for a true value.
+     *
+     * @param soft the true value divided by the soft limit. A ratio of 1 or more violates the limit.
+     * @param hard the true value divided by the hard limit
      */
     static Truth of(double soft, double hard) {
       return new Truth(status(soft / NEAR, hard / NEAR), status(soft * NEAR, hard * NEAR));
@@ -224,7 +230,9 @@ public final class Verdicts implements Callable<Integer> {
         && truth.values().stream().anyMatch(bound -> bound.best != Status.OK);
   }
 
-  /** Stalls do not count here: a stall that was seen is a fact. */
+  /**
+   * Returns whether the verdict rates a metric worse than it really is. Stalls are ignored, because an observed stall cannot be a false alarm.
+   */
   private static boolean failsWrongly(Verdict verdict, Map<Bound, Truth> truth) {
     for (Reason reason : verdict.reasons()) {
       Truth known = truth.get(reason.bound());

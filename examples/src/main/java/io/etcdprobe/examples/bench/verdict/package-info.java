@@ -1,4 +1,6 @@
-/** Measures the error rate of {@code disk}'s verdicts and the time until they are certain. */
+/**
+ * Measures how often the verdicts of the {@code disk} command are wrong and how long they take.
+ */
 @NullMarked
 package io.etcdprobe.examples.bench.verdict;
 

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A member's URLs.
+ * The URLs of one member.
  *
- * @param listenClient its listen URLs for clients
- * @param advertiseClient its advertised URLs for clients
- * @param listenPeer its listen URL for peers
- * @param advertisePeer its advertised URL for peers, which is its proxy
- * @param pages its gateway and HTTP pages, for the lab
- * @param endpoint its endpoint for the watchdog, empty if none
- * @param metricsEndpoint its metrics endpoint for the watchdog, empty if none
- * @param flags more arguments
+ * @param listenClient the URLs on which the member listens for clients
+ * @param advertiseClient the URLs that the member advertises to clients
+ * @param listenPeer the URL on which the member listens for peers
+ * @param advertisePeer the URL that the member advertises to peers, which points to its proxy
+ * @param pages the URL of the JSON gateway and HTTP endpoints that the lab uses
+ * @param endpoint the client endpoint given to the watchdog, or empty if there is none
+ * @param metricsEndpoint the metrics endpoint given to the watchdog, or empty if there is none
+ * @param flags additional etcd arguments
  */
 public record Addresses(
     List<String> listenClient,
@@ -31,7 +31,9 @@ public record Addresses(
     flags = List.copyOf(flags);
   }
 
-  /** Addresses with one URL for clients and one for peers. */
+  /**
+   * Returns addresses with one URL for clients and one for peers.
+   */
   public static Addresses at(String scheme, String host, Layout.Ports ports) {
     String client = url(scheme, host, ports.client());
     return new Addresses(
@@ -85,7 +87,9 @@ public record Addresses(
         more);
   }
 
-  /** The etcd arguments for these addresses. */
+  /**
+   * Returns the etcd command-line arguments for these addresses.
+   */
   public List<String> arguments() {
     List<String> arguments =
         new ArrayList<>(

@@ -12,7 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Finds and removes version 1 cgroups. Each member has one for each {@link Controller}. */
+/**
+ * Finds and removes cgroups in the v1 hierarchies. Each member has one cgroup for each {@link Controller}.
+ */
 public final class Cgroups {
 
   public enum Controller {
@@ -26,7 +28,9 @@ public final class Cgroups {
 
   private Cgroups() {}
 
-  /** Where the hierarchy of a controller is mounted. */
+  /**
+   * Returns the mount point of a controller's hierarchy, or empty if it is not mounted.
+   */
   public static Optional<Path> mount(Controller controller) throws IOException {
     String option = controller.name().toLowerCase(Locale.ROOT);
     return Files.readAllLines(Path.of("/proc/self/mounts")).stream()
@@ -38,7 +42,7 @@ public final class Cgroups {
   }
 
   /**
-   * Ends every process that still runs in a group and its subgroups, by its id, and removes them.
+   * Kills all processes in a cgroup and its children by PID, and then removes these cgroups.
    */
   static void remove(Path group) throws IOException {
     if (!Files.isDirectory(group)) {
@@ -61,7 +65,9 @@ public final class Cgroups {
     }
   }
 
-  /** Ends a disk hang, because a process cannot exit while it waits for its disk. */
+  /**
+   * Removes the write limits that simulate a disk hang, because a process cannot exit while it waits for disk I/O.
+   */
   private static void unthrottle(Path group) throws IOException {
     Path limits = group.resolve("blkio.throttle.write_bps_device");
     if (Files.exists(limits)) {

@@ -14,8 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that send requests at a rate, to each member in turn. The load is open loop up to {@link
- * #IN_FLIGHT}; beyond that a request is not sent but counted.
+ * Sends requests at a fixed rate to each member in turn, without waiting for earlier responses. When {@link #IN_FLIGHT} requests are pending, further requests are skipped and counted.
  */
 public final class ClientLoad implements AutoCloseable {
 
@@ -44,7 +43,9 @@ public final class ClientLoad implements AutoCloseable {
     this.urls = urls;
   }
 
-  /** Puts values of this size on {@link #KEYS} keys in turn. */
+  /**
+   * Starts a load that puts values of the given size, cycling through {@link #KEYS} keys.
+   */
   public static ClientLoad puts(Gateway gateway, List<String> urls, int rate, int bytes) {
     byte[] value = new byte[bytes];
     new Random(SEED).nextBytes(value);
@@ -61,7 +62,9 @@ public final class ClientLoad implements AutoCloseable {
     return load;
   }
 
-  /** Reads all keys with linearizable reads. */
+  /**
+   * Starts a load that reads all of the lab's keys with linearizable range requests.
+   */
   public static ClientLoad reads(Gateway gateway, List<String> urls, int rate) {
     String body =
         "{\"key\":\""
@@ -74,7 +77,9 @@ public final class ClientLoad implements AutoCloseable {
     return load;
   }
 
-  /** Puts this many MiB of values, each under its own key, which the loads do not touch. */
+  /**
+   * Fills the database with the given number of MiB. Each value has its own key, which the loads do not use.
+   */
   static void fill(Gateway gateway, List<String> urls, int mib) throws IOException {
     byte[] value = new byte[FILL_BYTES];
     new Random(SEED).nextBytes(value);
@@ -116,7 +121,7 @@ public final class ClientLoad implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // its end is counted
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback counts the result.
   private void send(String url, String path, String body) {
     gateway
         .send(url, path, body, PATIENCE)
@@ -126,7 +131,9 @@ public final class ClientLoad implements AutoCloseable {
         });
   }
 
-  /** The results of the requests, as text. */
+  /**
+   * Returns the numbers of successful, failed and skipped requests as text.
+   */
   public String summary() {
     return "%d answered, %d failed, %d not sent"
         .formatted(answered.get(), failed.get(), notSent.get());

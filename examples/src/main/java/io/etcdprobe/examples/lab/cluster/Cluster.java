@@ -21,15 +21,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Three members, m1 to m3, a fourth if a fault adds it, and the proxies between them. */
+/**
+ * A lab cluster with the members m1 to m3 and the proxies between them. A fault may add a fourth member.
+ */
 public final class Cluster {
 
   private static final int SIZE = 3;
   private static final int DISK_MIB = 600;
 
   /**
-   * How many times its database a disk must hold: the database, its copy during a defragmentation
-   * or a snapshot, and its WAL.
+   * The disk space needed, as a multiple of the database size. It covers the database, its copy during a defragmentation or snapshot, and the WAL.
    */
   private static final int DISK_PER_DATABASE = 4;
 
@@ -38,11 +39,11 @@ public final class Cluster {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * The plan of a cluster.
+   * The configuration of a cluster.
    *
-   * @param layout the members' URLs
-   * @param databaseMib initial size of the database
-   * @param etcd more arguments for each member
+   * @param layout the layout of the members' URLs
+   * @param databaseMib the initial size of the database in MiB
+   * @param etcd additional etcd arguments for each member
    */
   public record Plan(Layout layout, int databaseMib, List<String> etcd) {}
 
@@ -56,11 +57,11 @@ public final class Cluster {
   private final Gateway gateway;
 
   /**
-   * Creates disks, groups and proxies; {@link #start} starts the members.
+   * Creates the disks, cgroups and proxies. Call {@link #start} to start the members.
    *
-   * @param cleanup closes everything
-   * @param etcd the etcd program
-   * @param plan the plan of the cluster
+   * @param cleanup closes all resources of the cluster
+   * @param etcd the etcd executable
+   * @param plan the configuration of the cluster
    */
   public Cluster(Cleanup cleanup, Scratch scratch, Path etcd, Plan plan) throws IOException {
     this.cleanup = cleanup;
@@ -130,12 +131,16 @@ public final class Cluster {
     return credentials;
   }
 
-  /** The gateway of each member, for clients. */
+  /**
+   * Returns the URL of each member's JSON gateway.
+   */
   public List<String> gateways() {
     return members().stream().map(member -> member.addresses().pages()).toList();
   }
 
-  /** The watchdog's access. */
+  /**
+   * Returns the endpoints and options that the watchdog needs to connect to this cluster.
+   */
   public WatchdogAccess access() {
     List<String> options = new ArrayList<>();
     if (credentials != null) {
@@ -172,16 +177,18 @@ public final class Cluster {
     }
   }
 
-  /** Starts one member on its existing data and waits until it serves. */
+  /**
+   * Starts one member with its existing data and waits until it is healthy.
+   */
   public void restart(Member member) throws IOException, InterruptedException {
     member.start(peers(), "existing");
     awaitHealthy(member, System.nanoTime() + HEALTHY_WITHIN_NANOS);
   }
 
   /**
-   * The value of a metric of one member, 0 if missing.
+   * Returns the value of a member's metric, or 0 if the metric is missing.
    *
-   * @param name of a metric without labels
+   * @param name the name of a metric that has no labels
    */
   public double metric(Member member, String name) throws IOException, InterruptedException {
     String page = gateway.get(member.addresses().pages(), "/metrics", PATIENCE);
@@ -217,7 +224,9 @@ public final class Cluster {
     }
   }
 
-  /** Compacts everything but the last revision. */
+  /**
+   * Compacts the key history up to the latest revision.
+   */
   public void compact(Member through) throws IOException, InterruptedException {
     JsonNode answer =
         gateway.post(
@@ -238,7 +247,9 @@ public final class Cluster {
         member.addresses().pages(), "/v3/maintenance/defragment", "{}", Duration.ofMinutes(2));
   }
 
-  /** The command that saves a snapshot of a member's database, with the etcdctl beside etcd. */
+  /**
+   * Returns the command that saves a snapshot of a member's database. It uses the etcdctl in the same directory as etcd.
+   */
   public List<String> snapshotCommand(Member member, Path file) {
     List<String> command = new ArrayList<>();
     command.add(etcd.resolveSibling("etcdctl").toString());
@@ -277,7 +288,7 @@ public final class Cluster {
   }
 
   /**
-   * Deletes the keys of the lab's puts, frees their space and disarms the alarms, if any is raised.
+   * If any alarm is active, deletes the lab's keys, reclaims their space and disarms all alarms.
    */
   public void clearAlarms() throws IOException, InterruptedException {
     Member first = members().getFirst();
@@ -333,7 +344,9 @@ public final class Cluster {
     return scratch.directory().resolve("backup.db");
   }
 
-  /** Removes a member and its data, and adds it as a new one. */
+  /**
+   * Removes a member from the cluster, deletes its data, and adds it again as a new member.
+   */
   public void replace(Member member) throws IOException, InterruptedException {
     List<Member> others = new ArrayList<>(members());
     others.remove(member);
@@ -352,14 +365,18 @@ public final class Cluster {
     restart(member);
   }
 
-  /** Ends a member and starts it with another build on its existing data. */
+  /**
+   * Stops a member and restarts it with another etcd build and its existing data.
+   */
   public void upgrade(Member member, Path other) throws IOException, InterruptedException {
     member.stop();
     member.upgrade(other);
     restart(member);
   }
 
-  /** Adds a learner, m4, and starts it. */
+  /**
+   * Adds m4 as a learner and starts it.
+   */
   public Newcomer addLearner(Member through) throws IOException, InterruptedException {
     Member learner = make(SIZE + 1);
     String gate = through.addresses().pages();
@@ -368,7 +385,9 @@ public final class Cluster {
     return new Newcomer(gate, id, learner);
   }
 
-  /** Adds a member without starting it. */
+  /**
+   * Adds a member to the cluster but never starts it.
+   */
   public Newcomer addNobody(Member through) throws IOException, InterruptedException {
     String gate = through.addresses().pages();
     String scheme = plan.layout().secured() ? "https" : "http";
@@ -376,7 +395,9 @@ public final class Cluster {
     return new Newcomer(gate, add(gate, Addresses.url(scheme, host, FreePorts.one()), false), null);
   }
 
-  /** Makes the learner a voter. */
+  /**
+   * Promotes the learner to a voting member.
+   */
   public void promote(Member through) throws IOException, InterruptedException {
     String gate = through.addresses().pages();
     JsonNode list = gateway.post(gate, "/v3/cluster/member/list", "{}", PATIENCE);
@@ -393,7 +414,9 @@ public final class Cluster {
     throw new IOException("no learner to promote");
   }
 
-  /** A member that a fault added. */
+  /**
+   * A member that was added to the cluster by an injected fault.
+   */
   public final class Newcomer {
     private final String through;
     private final String id;
@@ -405,7 +428,9 @@ public final class Cluster {
       this.member = member;
     }
 
-    /** Removes the member from the cluster again. */
+    /**
+     * Removes this member from the cluster and stops it.
+     */
     public void leave() throws IOException, InterruptedException {
       remove(through, id);
       if (member != null) {

@@ -13,7 +13,9 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A member's JSON gateway and its HTTP pages. */
+/**
+ * An HTTP client for the JSON gateway and the other HTTP endpoints of members.
+ */
 final class Gateway implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,7 +23,9 @@ final class Gateway implements AutoCloseable {
   private final HttpClient http;
 
   /**
-   * @param credentials client certificate and CA, null without TLS
+   * Creates the HTTP client.
+   *
+   * @param credentials the client certificate and CA, or null to connect without TLS
    */
   Gateway(@Nullable LabCertificates credentials) {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
@@ -32,7 +36,9 @@ final class Gateway implements AutoCloseable {
   }
 
   /**
-   * @throws IOException if the request fails, or its answer is not a success
+   * Sends a POST request and returns the JSON response.
+   *
+   * @throws IOException if the request fails or the response status is not 200
    */
   JsonNode post(String url, String path, String body, Duration patience)
       throws IOException, InterruptedException {
@@ -44,7 +50,9 @@ final class Gateway implements AutoCloseable {
     return JSON.readTree(answer.body());
   }
 
-  /** Sends a request and returns whether it succeeded. */
+  /**
+   * Sends a request asynchronously. The result tells whether it succeeded.
+   */
   CompletableFuture<Boolean> send(String url, String path, String body, Duration patience) {
     return http.sendAsync(
             request(url, path, body, patience), HttpResponse.BodyHandlers.discarding())

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The control groups of one member, or of the lab's own helpers. */
+/**
+ * The blkio, cpu and memory cgroups of one member, or of the lab's helper processes.
+ */
 public final class Group implements AutoCloseable {
 
   private static final int PERIOD_MICROS = 100_000;
@@ -16,7 +18,9 @@ public final class Group implements AutoCloseable {
   private final Path memory;
 
   /**
-   * @param run the name of the run, see {@link Scratch#name}
+   * Creates the cgroups.
+   *
+   * @param run the name of the lab run (see {@link Scratch#name})
    */
   public Group(String run, String name) throws IOException {
     blkio = make(Cgroups.Controller.BLKIO, run, name);
@@ -32,7 +36,9 @@ public final class Group implements AutoCloseable {
     return Files.createDirectories(root.resolve(run).resolve(name));
   }
 
-  /** Starts a process that is in the groups from its first instruction on. */
+  /**
+   * Starts a process that is in these cgroups before the command starts to run.
+   */
   public Process start(List<String> command, ProcessBuilder process) throws IOException {
     List<String> joined =
         new ArrayList<>(
@@ -49,7 +55,9 @@ public final class Group implements AutoCloseable {
     return process.command(joined).start();
   }
 
-  /** Puts a process that already runs into the groups. */
+  /**
+   * Moves a running process into these cgroups.
+   */
   public void admit(long pid) throws IOException {
     Files.writeString(blkio.resolve("cgroup.procs"), Long.toString(pid));
     Files.writeString(cpu.resolve("cgroup.procs"), Long.toString(pid));
@@ -57,31 +65,35 @@ public final class Group implements AutoCloseable {
   }
 
   /**
-   * Limits how often the groups' processes may write to a device.
+   * Limits the rate at which the processes in these cgroups may write to a device.
    *
-   * @param device as MAJOR:MINOR
-   * @param iops writes per second, 0 for no limit
+   * @param device the device number, as MAJOR:MINOR
+   * @param iops the writes per second, or 0 for no limit
    */
   public void limitWrites(String device, int iops) throws IOException {
     Files.writeString(blkio.resolve("blkio.throttle.write_iops_device"), device + " " + iops);
   }
 
-  /** Limits reads from a device as {@link #limitWrites} limits writes. */
+  /**
+   * Limits reads from a device in the same way that {@link #limitWrites} limits writes.
+   */
   public void limitReads(String device, int iops) throws IOException {
     Files.writeString(blkio.resolve("blkio.throttle.read_iops_device"), device + " " + iops);
   }
 
   /**
-   * Limits how much the groups' processes may write to a device.
+   * Limits the write bandwidth to a device for the processes in these cgroups.
    *
-   * @param device as MAJOR:MINOR
-   * @param bytes per second, 0 for no limit
+   * @param device the device number, as MAJOR:MINOR
+   * @param bytes the bytes per second, or 0 for no limit
    */
   public void limitBytes(String device, long bytes) throws IOException {
     Files.writeString(blkio.resolve("blkio.throttle.write_bps_device"), device + " " + bytes);
   }
 
-  /** Limits the groups' processes to a part of one processor. */
+  /**
+   * Limits the processes in these cgroups to a percentage of one CPU.
+   */
   public void limitCpu(int percent) throws IOException {
     Files.writeString(cpu.resolve("cpu.cfs_period_us"), Integer.toString(PERIOD_MICROS));
     Files.writeString(
@@ -92,7 +104,9 @@ public final class Group implements AutoCloseable {
     Files.writeString(cpu.resolve("cpu.cfs_quota_us"), "-1");
   }
 
-  /** Limits the memory of the groups' processes, with their page cache; -1 for no limit. */
+  /**
+   * Limits the memory of the processes in these cgroups, including their page cache. A value of -1 removes the limit.
+   */
   public void limitMemory(long bytes) throws IOException {
     Files.writeString(memory.resolve("memory.limit_in_bytes"), Long.toString(bytes));
   }

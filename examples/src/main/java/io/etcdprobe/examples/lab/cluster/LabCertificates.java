@@ -13,7 +13,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A CA and one certificate signed by it, for members and clients, made by openssl for one play. */
+/**
+ * A CA and one certificate signed by it, which both members and clients use. They are created with openssl for each lab cluster.
+ */
 public final class LabCertificates {
 
   private static final String PASSWORD = "lab";
@@ -23,7 +25,9 @@ public final class LabCertificates {
   private final Path key;
   private final SSLContext context;
 
-  /** Creates them as files in a directory. */
+  /**
+   * Creates the keys and certificates as files in the given directory.
+   */
   LabCertificates(Path directory) throws IOException {
     ca = directory.resolve("ca.crt");
     certificate = directory.resolve("lab.crt");
@@ -93,7 +97,9 @@ public final class LabCertificates {
     return made;
   }
 
-  /** The TLS context for the lab's own requests. */
+  /**
+   * Returns the TLS context for the lab's own requests.
+   */
   public SSLContext context() {
     return context;
   }
@@ -102,7 +108,9 @@ public final class LabCertificates {
     return ca;
   }
 
-  /** Returns the certificate, which Kubernetes accepts as an administrator's. */
+  /**
+   * Returns the certificate, which Kubernetes accepts as an administrator credential.
+   */
   public Path certificate() {
     return certificate;
   }
@@ -111,7 +119,9 @@ public final class LabCertificates {
     return key;
   }
 
-  /** A member's arguments for TLS with client certificates. */
+  /**
+   * Returns the etcd arguments that enable TLS and require client certificates.
+   */
   List<String> memberArguments() {
     return List.of(
         "--cert-file=" + certificate,
@@ -124,7 +134,9 @@ public final class LabCertificates {
         "--peer-trusted-ca-file=" + ca);
   }
 
-  /** The watchdog's options. */
+  /**
+   * Returns the TLS command-line options for the watchdog.
+   */
   List<String> watchdogOptions() {
     return List.of(
         "--cacert", ca.toString(), "--cert", certificate.toString(), "--key", key.toString());

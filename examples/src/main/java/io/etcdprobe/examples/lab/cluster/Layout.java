@@ -4,9 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The members' listen and advertised URLs. */
+/**
+ * The ways in which the members' listen URLs and advertised URLs are configured.
+ */
 public enum Layout {
-  /** Plain HTTP at 127.0.0.1, one client URL each. */
+  /**
+   * Each member has one plain HTTP client URL at 127.0.0.1.
+   */
   @JsonProperty("plain")
   PLAIN(false, false) {
     @Override
@@ -15,7 +19,9 @@ public enum Layout {
     }
   },
 
-  /** Three usable client URLs each; m1 and m2 also have an unusable one. */
+  /**
+   * Each member has three working client URLs. Members m1 and m2 also advertise one that does not work.
+   */
   @JsonProperty("several-client-urls")
   SEVERAL_CLIENT_URLS(false, false) {
     @Override
@@ -26,7 +32,7 @@ public enum Layout {
       List<String> advertised = new ArrayList<>(listened);
       switch (index) {
         case 1 -> advertised.add("unix://localhost:" + ports.pages());
-        // It sorts before the others, and etcd lists URLs in alphabetical order.
+        // This invalid URL comes first, because etcd lists URLs in alphabetical order.
         case 2 -> advertised.addFirst(Addresses.url("http", "0.m2.invalid", ports.client()));
         default -> {}
       }
@@ -35,7 +41,9 @@ public enum Layout {
     }
   },
 
-  /** TLS and client certificates on every port; metrics in plain HTTP on a port of their own. */
+  /**
+   * The client and peer ports require TLS and client certificates. Metrics are served over plain HTTP on a separate port.
+   */
   @JsonProperty("kubeadm")
   KUBEADM(true, false) {
     @Override
@@ -46,8 +54,7 @@ public enum Layout {
   },
 
   /**
-   * As kubeadm, but HTTP is served on another port than gRPC. The watchdog gets the metrics
-   * endpoint.
+   * Like the kubeadm layout, but HTTP and gRPC are served on different ports. The watchdog is given the metrics endpoint.
    */
   @JsonProperty("k3s")
   K3S(true, true) {
@@ -62,7 +69,9 @@ public enum Layout {
     }
   },
 
-  /** Every URL at [::1]. */
+  /**
+   * All URLs use the IPv6 loopback address [::1].
+   */
   @JsonProperty("ipv6")
   IPV6(false, false) {
     @Override
@@ -72,8 +81,7 @@ public enum Layout {
   },
 
   /**
-   * The watchdog gets only the endpoint of m1. The advertised addresses of m2 and m3 are not
-   * reachable.
+   * The watchdog is given only the endpoint of m1, and the advertised addresses of m2 and m3 are unreachable.
    */
   @JsonProperty("unreachable-from-here")
   UNREACHABLE_FROM_HERE(false, false) {
@@ -108,10 +116,14 @@ public enum Layout {
   /** The IP addresses of the Kubernetes nodes, which {@code examples/lab/isolated} sets up. */
   public static final List<String> NODES = List.of("192.0.2.1", "192.0.2.2", "192.0.2.3");
 
-  /** The port on which the member of a Kubernetes node serves its metrics without TLS. */
+  /**
+   * The port on which etcd serves metrics without TLS on a Kubernetes node.
+   */
   public static final int NODE_METRICS_PORT = 2381;
 
-  /** The flag that members need if {@link #httpApart} is true; etcd 3.5.10 introduced it. */
+  /**
+   * The flag that members need if {@link #httpApart} is true. It was added in etcd 3.5.10.
+   */
   public static final String CLIENT_HTTP_URLS = "--listen-client-http-urls";
 
   private final boolean secured;
@@ -123,28 +135,36 @@ public enum Layout {
   }
 
   /**
-   * The addresses of one member.
+   * Returns the addresses of one member.
    *
-   * @param index the member's number, from 1
+   * @param index the member's number, starting at 1
    */
   public abstract Addresses addresses(int index, Ports ports);
 
-  /** Whether clients and peers need certificates. */
+  /**
+   * Returns whether clients and peers need certificates.
+   */
   public boolean secured() {
     return secured;
   }
 
-  /** Whether HTTP is served on another port than gRPC. */
+  /**
+   * Returns whether HTTP and gRPC are served on different ports.
+   */
   public boolean httpApart() {
     return httpApart;
   }
 
-  /** Returns whether a Kubernetes control plane runs on the members. */
+  /**
+   * Returns whether this layout includes a Kubernetes control plane.
+   */
   public boolean kubernetes() {
     return this == STACKED || this == EXTERNAL;
   }
 
-  /** Returns kubeadm's ports and flags. Peers connect directly, without the lab's proxy. */
+  /**
+   * Returns a member's addresses with kubeadm's ports and flags. Peers connect directly, without the lab's proxy.
+   */
   private static Addresses onNode(int index) {
     String host = NODES.get(index - 1);
     return Addresses.at("https", host, new Ports(2379, 0, 0, 2380, 2380))
@@ -157,13 +177,13 @@ public enum Layout {
   }
 
   /**
-   * A member's ports.
+   * The ports of one member.
    *
-   * @param client for gRPC, and for HTTP if that has no port of its own
-   * @param pages for HTTP if that has a port of its own; otherwise unused
-   * @param metrics for the metrics alone, if a layout has that
-   * @param peer for peers
-   * @param proxy port of the proxy in front of the peer port
+   * @param client the port for gRPC, and for HTTP unless HTTP has a separate port
+   * @param pages the separate HTTP port, if the layout has one
+   * @param metrics the separate metrics port, if the layout has one
+   * @param peer the port for peer traffic
+   * @param proxy the port of the proxy in front of the peer port
    */
   public record Ports(int client, int pages, int metrics, int peer, int proxy) {}
 }

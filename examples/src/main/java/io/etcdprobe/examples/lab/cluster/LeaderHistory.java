@@ -8,11 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of leaders, from the raft state of all members.
+ * Builds the history of leaders from the Raft status of all members.
  *
- * <p>A leadership ends when the leader itself reports it, or when most members are in a later term,
- * as a leader that is cut off does not notice it. A single member in a later term does not count.
- * The next leadership begins when a member leads in a later term.
+ * <p>A leadership ends when the leader reports that it no longer leads, or when a majority of members is in a later term. The second rule is needed because a partitioned leader does not notice the change. A single member in a later term does not end a leadership. The next leadership starts when a member is leader in a later term.
  */
 public final class LeaderHistory {
 
@@ -27,7 +25,9 @@ public final class LeaderHistory {
     majority = members / 2 + 1;
   }
 
-  /** Adds a member's status. */
+  /**
+   * Records a member's Raft status and detects leader changes.
+   */
   public synchronized void accept(String member, long atNanos, RaftStatus status) {
     last.put(member, status);
     LeaderChange now = current;
@@ -51,22 +51,30 @@ public final class LeaderHistory {
     return last.values().stream().filter(latest -> latest.term() > now.term()).count() >= majority;
   }
 
-  /** Adds a missing answer: the member may still lead. */
+  /**
+   * Records that a member did not respond. The member may still be the leader.
+   */
   public synchronized void silent(String member) {
     last.remove(member);
   }
 
-  /** The leader, if there is one. */
+  /**
+   * Returns the current leader, if there is one.
+   */
   public synchronized Optional<String> leader() {
     return Optional.ofNullable(led && current != null ? current.to() : null);
   }
 
-  /** A member's last status, if it answered. */
+  /**
+   * Returns a member's latest status, or empty if it did not respond to the latest request.
+   */
   public synchronized Optional<RaftStatus> last(String member) {
     return Optional.ofNullable(last.get(member));
   }
 
-  /** All changes since the start, including the first election, in the order of time. */
+  /**
+   * Returns all leader changes in chronological order, including the first election.
+   */
   public synchronized List<LeaderChange> changes() {
     return List.copyOf(changes);
   }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Polls every member's raft state continuously, to record the leaders. */
+/**
+ * Polls the Raft state of every member continuously and records the leader changes.
+ */
 public final class LeaderRecorder implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -18,15 +20,17 @@ public final class LeaderRecorder implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
 
   /**
-   * Polls 10 times a second.
+   * Starts polling every member 10 times per second.
    *
-   * @param credentials null without TLS
+   * @param credentials the client certificates, or null if the cluster does not use TLS
    */
   public LeaderRecorder(List<Member> members, @Nullable LabCertificates credentials) {
     this(members, credentials, Duration.ofMillis(100));
   }
 
-  /** Polls at the given interval. */
+  /**
+   * Starts polling every member at the given interval.
+   */
   public LeaderRecorder(
       List<Member> members, @Nullable LabCertificates credentials, Duration interval) {
     everyNanos = interval.toNanos();

@@ -1,26 +1,30 @@
 package io.etcdprobe.examples.lab.cluster;
 
 /**
- * Delay and loss on a network link.
+ * Describes the delay and loss on a network link.
  *
- * @param delayNanos how much later each chunk arrives, at least
- * @param jitterNanos random addition to that, at most
- * @param loss the part of chunks, 0 to 1, that are lost and have to be sent again
- * @param held whether all data is held back
+ * @param delayNanos the minimum delay of each chunk of data, in nanoseconds
+ * @param jitterNanos the maximum random delay that is added to {@code delayNanos}, in nanoseconds
+ * @param loss the fraction of chunks, from 0 to 1, that are lost and must be retransmitted
+ * @param held whether the link is blocked and delivers no data
  */
 public record Link(long delayNanos, long jitterNanos, double loss, boolean held) {
 
-  /** A link without delay and loss. */
+  /**
+   * A link with no delay and no loss.
+   */
   public static final Link CLEAN = new Link(0, 0, 0, false);
 
   /**
-   * TCP's shortest retransmission timeout on Linux. It doubles with each loss of the same segment.
+   * The minimum TCP retransmission timeout on Linux. The timeout doubles each time the same segment is lost.
    */
   public static final long RETRANSMISSION_NANOS = 200_000_000L;
 
   private static final int RETRANSMISSIONS_AT_MOST = 6;
 
-  /** Both links one after the other. */
+  /**
+   * Returns a link that combines the delay and loss of this link and the other link.
+   */
   public Link and(Link other) {
     return new Link(
         delayNanos + other.delayNanos,
@@ -29,7 +33,11 @@ public record Link(long delayNanos, long jitterNanos, double loss, boolean held)
         held || other.held);
   }
 
-  /** How much later a chunk arrives. The dice give random numbers from 0 to below 1. */
+  /**
+   * Returns a random delay for one chunk, in nanoseconds, including jitter and retransmissions.
+   *
+   * @param dice a source of random numbers from 0 (inclusive) to 1 (exclusive)
+   */
   public long latenessNanos(java.util.function.DoubleSupplier dice) {
     long late = delayNanos;
     if (jitterNanos > 0) {

@@ -7,7 +7,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The state of all links between members. Settings of a member apply to all its links. */
+/**
+ * Holds the state of all network links between members. A delay or loss that is set for a member applies to all links of that member.
+ */
 public final class Links {
 
   private final Lock lock = new ReentrantLock();
@@ -24,7 +26,9 @@ public final class Links {
     }
   }
 
-  /** Whether nothing is set for any member. */
+  /**
+   * Returns whether all links are free of injected faults.
+   */
   public boolean clean() {
     lock.lock();
     try {
@@ -35,9 +39,9 @@ public final class Links {
   }
 
   /**
-   * The link for messages from one member to another.
+   * Returns the link that carries messages from one member to another.
    *
-   * @param from null if the caller is unknown
+   * @param from the sending member, or null if it is unknown
    */
   public Link between(@Nullable String from, String to) {
     lock.lock();
@@ -53,7 +57,9 @@ public final class Links {
     return from == null ? far : far.and(byMember.getOrDefault(from, Link.CLEAN));
   }
 
-  /** Waits until the link lets something through. */
+  /**
+   * Waits until the link between the two members is no longer blocked.
+   */
   public void awaitOpen(@Nullable String from, String to) throws InterruptedException {
     lock.lock();
     try {

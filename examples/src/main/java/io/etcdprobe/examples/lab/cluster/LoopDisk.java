@@ -5,10 +5,14 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A member's own disk: a file behind a loop device, with a file system, mounted. */
+/**
+ * Provides a dedicated disk for one member. The disk is an image file that is attached to a loop device, formatted and mounted.
+ */
 public final class LoopDisk implements AutoCloseable {
 
-  /** The file systems that etcd is used on. */
+  /**
+   * The file systems on which etcd is commonly run.
+   */
   public enum FileSystem {
     EXT4,
     XFS,
@@ -53,12 +57,16 @@ public final class LoopDisk implements AutoCloseable {
     return mount;
   }
 
-  /** The device as MAJOR:MINOR. */
+  /**
+   * Returns the device number in the form MAJOR:MINOR.
+   */
   public String device() {
     return device;
   }
 
-  /** Fills the disk with one file, except for this many KiB, as far as the file system allows. */
+  /**
+   * Fills the disk until only {@code leaveKib} KiB are free, or as close to that as the file system allows.
+   */
   public void fill(int leaveKib) throws IOException {
     long free = Files.getFileStore(mount).getUnallocatedSpace() / 1024;
     String filler = filler().toString();
@@ -70,7 +78,7 @@ public final class LoopDisk implements AutoCloseable {
         Files.deleteIfExists(filler());
       }
     }
-    // The rest that fallocate could not take, because it is not contiguous or is reserved.
+    // Fill the space that fallocate could not allocate because it is fragmented or reserved.
     try (RandomAccessFile more = new RandomAccessFile(mount.resolve("filler-2").toFile(), "rw")) {
       byte[] block = new byte[4096];
       while (Files.getFileStore(mount).getUsableSpace() / 1024 > leaveKib) {
@@ -78,7 +86,7 @@ public final class LoopDisk implements AutoCloseable {
       }
       more.getFD().sync();
     } catch (IOException full) {
-      // the disk is full, as wanted
+      // The disk is full, which is the goal.
     }
   }
 

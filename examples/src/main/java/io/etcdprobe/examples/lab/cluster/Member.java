@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A real etcd member with its own disk and control groups. */
+/**
+ * Runs a real etcd member with its own disk and cgroups.
+ */
 public final class Member implements AutoCloseable {
 
   private final String name;
@@ -23,9 +25,11 @@ public final class Member implements AutoCloseable {
   private @Nullable Process process;
 
   /**
-   * @param program the etcd program
-   * @param addresses its listen and advertised URLs
-   * @param more arguments
+   * Creates a member without starting it.
+   *
+   * @param program the path of the etcd binary
+   * @param addresses the URLs that the member listens on and advertises
+   * @param more additional command-line arguments for etcd
    */
   public Member(
       String name,
@@ -52,7 +56,9 @@ public final class Member implements AutoCloseable {
     return addresses;
   }
 
-  /** Changes the build from its next start on. */
+  /**
+   * Sets the etcd binary that the member uses from its next start.
+   */
   public synchronized void upgrade(Path other) {
     program = other;
   }
@@ -65,16 +71,18 @@ public final class Member implements AutoCloseable {
     return group;
   }
 
-  /** The process id, -1 if no process runs. */
+  /**
+   * Returns the process ID, or -1 if the member is not running.
+   */
   public synchronized long pid() {
     return process != null && process.isAlive() ? process.pid() : -1;
   }
 
   /**
-   * Starts the member on its existing data.
+   * Starts the member with its existing data directory.
    *
-   * @param cluster as {@code NAME=URL,...}
-   * @param state new or existing
+   * @param cluster the initial cluster, in the form {@code NAME=URL,...}
+   * @param state the initial cluster state, either {@code new} or {@code existing}
    */
   public synchronized void start(String cluster, String state) throws IOException {
     List<String> command =
@@ -98,7 +106,9 @@ public final class Member implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
   }
 
-  /** The WAL segment that is being written. */
+  /**
+   * Returns the WAL segment that etcd is currently writing.
+   */
   public Path wal() throws IOException {
     try (Stream<Path> files = Files.list(data().resolve("member").resolve("wal"))) {
       return files
@@ -112,7 +122,9 @@ public final class Member implements AutoCloseable {
     return disk.mount().resolve("data");
   }
 
-  /** Sends a signal to the process, to stop or continue it. */
+  /**
+   * Sends a signal, such as STOP or CONT, to the etcd process.
+   */
   public void signal(String signal) throws IOException {
     long pid = pid();
     if (pid > 0) {
@@ -120,14 +132,18 @@ public final class Member implements AutoCloseable {
     }
   }
 
-  /** Kills the process and waits for its end. */
+  /**
+   * Kills the etcd process and waits for it to exit.
+   */
   public synchronized void kill() {
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }
   }
 
-  /** Ends the process as an administrator does. */
+  /**
+   * Stops the etcd process gracefully, as an administrator would.
+   */
   public synchronized void stop() {
     if (process != null && process.isAlive()) {
       Cleanup.end(process);
@@ -142,7 +158,9 @@ public final class Member implements AutoCloseable {
     return log;
   }
 
-  /** The last lines of its log. */
+  /**
+   * Returns the last lines of the member's log.
+   */
   public String lastWords(int lines) {
     try {
       List<String> all = Files.readAllLines(log);
@@ -154,7 +172,7 @@ public final class Member implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // A process cannot exit while it waits for its disk.
+    // Remove the disk limit first, because a process cannot exit while it is blocked on disk I/O.
     group.limitBytes(disk.device(), 0);
     kill();
     Files.deleteIfExists(log);

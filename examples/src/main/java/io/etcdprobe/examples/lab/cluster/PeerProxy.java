@@ -17,12 +17,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy in front of a member's peer port, with the peers' connections. The bytes of each
- * connection go through a {@link Link} in both directions, in order.
+ * Proxies the connections from other members to one member's peer port. The data of each connection passes through a {@link Link} in both directions and stays in order.
  *
- * <p>The kernel's table of sockets identifies the connected member. So a fault of one member also
- * hits the connections that it opens, and connections between the other members stay untouched. A
- * held link keeps the bytes under way, as TCP does, until it opens again or one side closes.
+ * <p>The proxy finds the connecting member in the kernel's socket table. As a result, a fault on one member also affects the connections that this member opens, while connections between the other members are unaffected. Like TCP, a blocked link keeps the data in flight until the link is unblocked or one side closes the connection.
  */
 final class PeerProxy implements AutoCloseable {
 
@@ -37,7 +34,9 @@ final class PeerProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-  /** The member that has connected, once it is known. */
+  /**
+   * Holds the name of the connecting member. The name is null until the lookup has found it.
+   */
   private final class Caller {
     final int port;
     volatile @Nullable String name;
@@ -51,7 +50,9 @@ final class PeerProxy implements AutoCloseable {
     }
   }
 
-  /** Bytes under way; an empty chunk is the end. */
+  /**
+   * A block of data in flight. An empty chunk marks the end of the stream.
+   */
   private static final class Chunk {
     final byte[] bytes;
     final long dueNanos;
@@ -65,9 +66,11 @@ final class PeerProxy implements AutoCloseable {
   private static final Chunk END = new Chunk(new byte[0], 0);
 
   /**
-   * @param member the member behind it
-   * @param target the address of that port; the proxy listens on the same host
-   * @param callers finds the member that holds the socket with a local port
+   * Starts a proxy for one member.
+   *
+   * @param member the name of the member to which the proxy forwards connections
+   * @param target the address of the member's peer port. The proxy listens on the same host.
+   * @param callers returns the member that owns the socket with a given local port
    */
   PeerProxy(
       String member,
@@ -105,8 +108,9 @@ final class PeerProxy implements AutoCloseable {
     Caller caller = new Caller(near.getPort());
     try {
       if (links.clean()) {
-        // The lookup is slow, and not needed until a fault is set. On a virtual thread it would
-        // occupy a carrier thread while it reads /proc, and delay the other connections.
+        // The lookup is slow and is not needed until a fault is injected. It runs on a platform
+        // thread because a virtual thread would block its carrier thread while reading /proc, which
+        // would delay the other connections.
         Thread.ofPlatform().daemon().start(caller::lookUp);
       } else {
         caller.lookUp();
@@ -120,7 +124,7 @@ final class PeerProxy implements AutoCloseable {
       forth.join();
       back.join();
     } catch (IOException gone) {
-      // The member is down: its peers see a connection that ends.
+      // The member is down, so its peers see the connection close.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } finally {
@@ -129,7 +133,9 @@ final class PeerProxy implements AutoCloseable {
     }
   }
 
-  /** Moves bytes one way until either end is closed; returns the thread that writes. */
+  /**
+   * Copies data in one direction until either socket is closed, and returns the writer thread.
+   */
   private Thread pump(Socket from, Socket to, Caller caller) {
     BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(CHUNKS_UNDER_WAY);
     Random dice = new Random(SEED);
@@ -144,7 +150,7 @@ final class PeerProxy implements AutoCloseable {
                 underWay.put(new Chunk(Arrays.copyOf(buffer, n), System.nanoTime() + late));
               }
             } catch (IOException closed) {
-              // the end that follows reports it
+              // The END chunk that is queued next tells the writer that the socket is closed.
             }
             underWay.put(END);
           } catch (InterruptedException interrupted) {
@@ -186,7 +192,7 @@ final class PeerProxy implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException closed) {
-      // it is closed
+      // The socket is no longer needed, so the error does not matter.
     }
   }
 

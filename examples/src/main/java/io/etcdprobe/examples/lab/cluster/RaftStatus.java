@@ -5,19 +5,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
- * A member's raft state at {@code /debug/vars}. It is live even while the raft loop waits for a
- * disk.
+ * Holds a member's Raft state as reported at {@code /debug/vars}. That endpoint stays up to date even while the Raft loop is blocked on the disk.
  *
- * @param id the member's id, hexadecimal without leading zeros
- * @param leads whether the member regards itself as leader
- * @param lead the id of its leader, 0 if none
+ * @param id the member's ID, in hexadecimal without leading zeros
+ * @param leads whether the member considers itself the leader
+ * @param lead the ID of the member's current leader, or 0 if it has no leader
  */
 record RaftStatus(String id, long term, boolean leads, String lead, long commit, long applied) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * @throws IllegalArgumentException if the text has no raft status
+   * Parses the response of {@code /debug/vars}.
+   *
+   * @throws IllegalArgumentException if the response contains no Raft status
    */
   static RaftStatus parse(String debugVars) {
     JsonNode status;

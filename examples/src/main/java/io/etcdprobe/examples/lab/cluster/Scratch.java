@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a run, and the cleanup after killed runs. Every process of a run is in cgroups
- * with the directory's name, every mount is below the directory, and every loop device is of a file
- * in it. The run holds a lock on a file in it. If the lock is free, the run no longer exists.
+ * Manages the temporary directory of a lab run and cleans up after runs that were killed.
+ *
+ * <p>The directory identifies all resources of a run. The run's cgroups have the same name as the directory, and its mount points and loop device files are inside the directory. A run holds a lock on a file in the directory, so a free lock means that the run no longer exists.
  */
 public final class Scratch implements AutoCloseable {
 
@@ -40,12 +40,16 @@ public final class Scratch implements AutoCloseable {
     return directory;
   }
 
-  /** The directory's own name, which the cgroups have too. */
+  /**
+   * Returns the name of the directory, which is also the name of the run's cgroups.
+   */
   public String name() {
     return directory.getFileName().toString();
   }
 
-  /** Removes the leftovers of killed runs. */
+  /**
+   * Removes the resources that killed runs left behind, and returns the removed directories.
+   */
   public static List<String> removeLeftovers(Path parent) throws IOException {
     List<Path> candidates;
     try (Stream<Path> found = Files.list(parent)) {

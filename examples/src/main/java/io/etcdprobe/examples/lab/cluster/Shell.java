@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs short system commands. */
+/**
+ * Runs short-lived system commands.
+ */
 public final class Shell {
 
   private static final int PATIENCE_SECONDS = 60;
@@ -13,9 +15,9 @@ public final class Shell {
   private Shell() {}
 
   /**
-   * Runs a command to its end and returns what it printed.
+   * Runs a command, waits for it to exit, and returns its output.
    *
-   * @throws IOException if it fails; the message is its error output
+   * @throws IOException if the command fails. The message contains the command's error output.
    */
   public static String run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -37,7 +39,9 @@ public final class Shell {
     }
   }
 
-  /** Runs a command during the cleanup: a failure is only reported. */
+  /**
+   * Runs a cleanup command. If the command fails, prints the error instead of throwing it.
+   */
   static void tryRun(String... command) {
     try {
       run(command);

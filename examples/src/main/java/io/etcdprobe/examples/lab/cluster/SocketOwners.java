@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the member that holds the socket with a local port, in the kernel's tables. */
+/**
+ * Searches the kernel's socket tables for the member that owns a given local port.
+ */
 final class SocketOwners {
 
   private static final List<Path> TABLES =
@@ -22,9 +24,9 @@ final class SocketOwners {
   private SocketOwners() {}
 
   /**
-   * Finds the member; null if no member holds it, or it no longer exists.
+   * Returns the member that owns the socket with the given local port, or null if no member owns it or the socket no longer exists.
    *
-   * @param pids the members' processes
+   * @param pids the process ID of each member, by member name
    */
   static @Nullable String find(int port, Map<String, Long> pids) {
     for (Path table : TABLES) {
@@ -45,7 +47,7 @@ final class SocketOwners {
     try (Stream<String> lines = Files.lines(table)) {
       return inode(lines, port);
     } catch (IOException | UncheckedIOException none) {
-      return Optional.empty(); // a kernel without IPv6 has one table
+      return Optional.empty(); // A kernel without IPv6 has no /proc/net/tcp6.
     }
   }
 
@@ -68,11 +70,11 @@ final class SocketOwners {
             return true;
           }
         } catch (IOException closed) {
-          // this descriptor is gone; try the next
+          // This file descriptor was closed in the meantime, so try the next one.
         }
       }
     } catch (IOException ended) {
-      // the process is gone
+      // The process has exited.
     }
     return false;
   }

@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A watchdog's access to the cluster.
+ * Holds the endpoints and options that a watchdog needs to connect to the cluster.
  *
- * @param endpoints client URLs, for {@code {endpoints}} in its command
- * @param options certificates and other needed options, for {@code {access}}
+ * @param endpoints the client URLs, which replace {@code {endpoints}} in the watchdog's command
+ * @param options the certificate options and other required options, which replace {@code {access}} in the watchdog's command
  */
 public record WatchdogAccess(List<String> endpoints, List<String> options) {
 
@@ -19,7 +19,9 @@ public record WatchdogAccess(List<String> endpoints, List<String> options) {
     options = List.copyOf(options);
   }
 
-  /** Fills the placeholders of a shell command. */
+  /**
+   * Returns the shell command with its placeholders replaced by the endpoints and options.
+   */
   public String fill(String command) {
     return command
         .replace("{endpoints}", String.join(",", endpoints))

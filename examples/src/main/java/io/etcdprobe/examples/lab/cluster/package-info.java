@@ -1,6 +1,5 @@
 /**
- * The cluster of a play: members with their own disks and control groups, behind proxies; the
- * clients' load; the referee that records the leaders; and their resources on the machine.
+ * Provides the etcd cluster for a scenario run. This includes the members with their own disks, cgroups and proxies, the client load, the recorder of leader changes, and the host resources that they use.
  */
 @NullMarked
 package io.etcdprobe.examples.lab.cluster;

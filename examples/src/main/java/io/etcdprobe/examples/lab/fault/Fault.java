@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
 /**
- * The faults that can hit a member, with their parameters; {@code fault} in a scenario's timeline.
+ * Defines the faults that can be injected into a member, and their parameters. The {@code fault} field in a scenario's timeline selects the fault type.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "fault")
 @JsonSubTypes({
@@ -43,28 +43,38 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 })
 public sealed interface Fault {
 
-  /** Whether the fault ends by itself. A timeline then gives it no {@code until}. */
+  /**
+   * Returns whether the fault ends by itself. The timeline step of such a fault must not have an {@code until} field.
+   */
   default boolean instant() {
     return false;
   }
 
-  /** The member's disk takes at most this many writes per second. */
+  /**
+   * Limits the member's disk to {@code iops} writes per second.
+   */
   record DiskIops(int iops) implements Fault {}
 
-  /** The member's disk takes at most this many MiB per second. */
+  /**
+   * Limits the member's disk throughput to {@code mib} MiB per second.
+   */
   record DiskRate(int mib) implements Fault {}
 
-  /** The block layer holds back all of the member's writes, so its next fdatasync hangs. */
+  /**
+   * Blocks all of the member's writes in the block layer, so its next fdatasync hangs.
+   */
   record DiskHang() implements Fault {}
 
   /**
-   * Each fdatasync takes longer.
+   * Delays each fdatasync by {@code millis} milliseconds.
    *
-   * @param walOnly whether only fdatasyncs of the WAL do, and not those of the database
+   * @param walOnly whether to delay only the fdatasync calls on the WAL, and not the calls on the database
    */
   record SyncDelay(int millis, boolean walOnly) implements Fault {}
 
-  /** One fdatasync of the WAL takes longer: the next one after the fault's time. */
+  /**
+   * Delays the next fdatasync of the WAL by {@code millis} milliseconds. Later calls are not delayed.
+   */
   record SyncStall(int millis) implements Fault {
     @Override
     public boolean instant() {
@@ -72,36 +82,54 @@ public sealed interface Fault {
     }
   }
 
-  /** One in {@code every} fdatasyncs of the WAL takes {@code millis} longer. */
+  /**
+   * Delays one out of {@code every} fdatasync calls on the WAL by {@code millis} milliseconds.
+   */
   record SyncSpikes(int millis, int every) implements Fault {}
 
-  /** Another program's file on the member's disk grows by this many KiB per second. */
+  /**
+   * Runs another process that grows a file on the member's disk by {@code kib} KiB per second.
+   */
   record GrowFile(int kib) implements Fault {}
 
-  /** Empty files use all inodes of the member's file system except this many. */
+  /**
+   * Creates empty files until only {@code leave} inodes are free on the member's file system.
+   */
   record FillInodes(int leave) implements Fault {}
 
   /**
-   * The member shares this many MiB of memory with a program that keeps reading a file as large.
+   * Limits the member to {@code mib} MiB of memory. The member shares this limit with a process that continuously reads a file of the same size.
    */
   record MemoryLimit(int mib) implements Fault {}
 
-  /** Another program's file fills the disk, except for this many KiB. */
+  /**
+   * Fills the member's disk with an unrelated file until only {@code leaveKib} KiB are free.
+   */
   record FillDisk(int leaveKib) implements Fault {}
 
-  /** Another program writes and syncs on the same file system, on a disk of this many IOPS. */
+  /**
+   * Runs another process that writes and syncs on the member's file system, and limits the shared disk to {@code iops} IOPS.
+   */
   record DiskNeighbour(int iops) implements Fault {}
 
-  /** The process is stopped (SIGSTOP) and continued. */
+  /**
+   * Pauses the etcd process with SIGSTOP, and resumes it when the fault ends.
+   */
   record Pause() implements Fault {}
 
-  /** The member's file system is frozen, so every write to it hangs, also those of a sidecar. */
+  /**
+   * Freezes the member's file system, so every write to it hangs, including the writes of a sidecar.
+   */
   record Freeze() implements Fault {}
 
-  /** The process is killed (SIGKILL), and started again at the fault's end if it has one. */
+  /**
+   * Kills the etcd process with SIGKILL. If the fault has an end time, the process is restarted then.
+   */
   record Kill() implements Fault {}
 
-  /** The process is ended (SIGTERM) and started again at once. */
+  /**
+   * Stops the etcd process with SIGTERM and restarts it immediately.
+   */
   record Restart() implements Fault {
     @Override
     public boolean instant() {
@@ -109,7 +137,9 @@ public sealed interface Fault {
     }
   }
 
-  /** The member is removed from the cluster, loses its data, and is added as a new one. */
+  /**
+   * Removes the member from the cluster, deletes its data, and adds it again as a new member.
+   */
   record Replace() implements Fault {
     @Override
     public boolean instant() {
@@ -118,30 +148,33 @@ public sealed interface Fault {
   }
 
   /**
-   * The member gets at most a part of one processor.
+   * Limits the member to a fraction of one CPU.
    *
-   * @param percent of one processor, in periods of 100 ms
-   * @param rivals busy processes that share it
+   * @param percent the quota as a percentage of one CPU, enforced in periods of 100ms
+   * @param rivals the number of busy processes that share the quota with the member
    */
   record CpuQuota(int percent, int rivals) implements Fault {}
 
   /**
-   * Data on the member's links to its peers arrives later, in each direction.
+   * Delays the data on the links between the member and its peers, in both directions.
    *
-   * @param jitterMillis random addition, at most
+   * @param jitterMillis the maximum additional random delay, in milliseconds
    */
   record LinkDelay(int millis, int jitterMillis) implements Fault {}
 
   /**
-   * Data on the member's links is lost and sent again, as in TCP: a part of the chunks waits for
-   * 200 ms, the same part of these twice as long in addition, and so on.
+   * Simulates packet loss and TCP retransmission on the member's links. The given percentage of chunks is delayed by 200ms. The same percentage of those chunks is delayed by another 400ms, and so on.
    */
   record LinkLoss(double percent) implements Fault {}
 
-  /** Nothing gets through the member's links; clients still reach it. */
+  /**
+   * Blocks all traffic between the member and its peers. Clients can still reach the member.
+   */
   record Partition() implements Fault {}
 
-  /** The member's database is defragmented. */
+  /**
+   * Defragments the member's database.
+   */
   record Defragment() implements Fault {
     @Override
     public boolean instant() {
@@ -149,7 +182,9 @@ public sealed interface Fault {
     }
   }
 
-  /** A snapshot of the member's database is saved onto the member's own disk, and removed again. */
+  /**
+   * Saves a snapshot of the member's database to the member's own disk, and then deletes the snapshot.
+   */
   record SaveSnapshot() implements Fault {
     @Override
     public boolean instant() {
@@ -157,7 +192,9 @@ public sealed interface Fault {
     }
   }
 
-  /** The leadership is transferred to the member. */
+  /**
+   * Transfers the leadership to the member.
+   */
   record MoveLeader() implements Fault {
     @Override
     public boolean instant() {
@@ -165,7 +202,9 @@ public sealed interface Fault {
     }
   }
 
-  /** A snapshot of the member is saved for {@link Restore}. This harms nothing. */
+  /**
+   * Saves a snapshot of the member for a later {@link Restore}. This step is harmless.
+   */
   record Backup() implements Fault {
     @Override
     public boolean instant() {
@@ -173,7 +212,9 @@ public sealed interface Fault {
     }
   }
 
-  /** All members are killed and restored from the last {@link Backup}, without a revision bump. */
+  /**
+   * Kills all members and restores them from the last {@link Backup}, without a revision bump.
+   */
   record Restore() implements Fault {
     @Override
     public boolean instant() {
@@ -181,7 +222,9 @@ public sealed interface Fault {
     }
   }
 
-  /** All revisions but the last are compacted. */
+  /**
+   * Compacts all revisions except the latest.
+   */
   record Compact() implements Fault {
     @Override
     public boolean instant() {
@@ -189,7 +232,9 @@ public sealed interface Fault {
     }
   }
 
-  /** The process is ended (SIGTERM) and started again with the next build on the same data. */
+  /**
+   * Stops the etcd process with SIGTERM and restarts it on the same data with the next etcd build.
+   */
   record Upgrade() implements Fault {
     @Override
     public boolean instant() {
@@ -197,10 +242,14 @@ public sealed interface Fault {
     }
   }
 
-  /** A fourth member, m4, is added as a learner and started. At the end it is removed again. */
+  /**
+   * Adds a fourth member, m4, as a learner and starts it. The learner is removed when the fault ends.
+   */
   record AddLearner() implements Fault {}
 
-  /** The learner is made a voter. */
+  /**
+   * Promotes the learner to a voting member.
+   */
   record Promote() implements Fault {
     @Override
     public boolean instant() {
@@ -208,12 +257,18 @@ public sealed interface Fault {
     }
   }
 
-  /** A member is added but never started. At the end it is removed again. */
+  /**
+   * Adds a member but never starts it. The member is removed when the fault ends.
+   */
   record AddMember() implements Fault {}
 
-  /** More puts, in addition to those of the load. */
+  /**
+   * Sends extra put requests in addition to the scenario's normal load.
+   */
   record Puts(int rate, int bytes) implements Fault {}
 
-  /** Ranges over all the load's keys. */
+  /**
+   * Sends range requests that read all keys written by the client load.
+   */
   record Reads(int rate) implements Fault {}
 }

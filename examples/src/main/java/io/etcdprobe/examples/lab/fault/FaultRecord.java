@@ -3,15 +3,15 @@ package io.etcdprobe.examples.lab.fault;
 import java.time.Instant;
 
 /**
- * An injected fault with its real times.
+ * Records an injected fault with its actual start and end times.
  *
- * @param step the fault as it was planned
- * @param member the member that it hit; several are separated by commas
- * @param fromNanos when it began, on the clock of {@link System#nanoTime}
- * @param toNanos when it was over
- * @param began the beginning on the wall clock
- * @param ended the end on the wall clock
- * @param note problems with it, or empty
+ * @param step the planned fault from the scenario's timeline
+ * @param member the name of the affected member, or several names separated by commas
+ * @param fromNanos the start time, as a {@link System#nanoTime} value
+ * @param toNanos the end time, as a {@link System#nanoTime} value
+ * @param began the wall-clock start time
+ * @param ended the wall-clock end time
+ * @param note a description of any problems with the injection, or empty if there were none
  */
 public record FaultRecord(
     Step step,

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Injects faults. */
+/**
+ * Injects faults into the members of a lab cluster.
+ */
 public final class Injector {
 
   private static final long STALLED_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -29,8 +31,10 @@ public final class Injector {
   private final Path next;
 
   /**
-   * @param helpers the groups for processes that are not limited
-   * @param next the etcd program that members are upgraded to
+   * Creates an injector for the cluster.
+   *
+   * @param helpers the cgroups for helper processes that run without resource limits
+   * @param next the etcd binary that members are upgraded to
    */
   public Injector(Cluster cluster, Group helpers, Path directory, Path next) {
     this.cluster = cluster;
@@ -39,13 +43,19 @@ public final class Injector {
     this.next = next;
   }
 
-  /** A fault that is in force. */
+  /**
+   * A handle to an active fault.
+   */
   public interface InForce {
-    /** Ends the fault. */
+    /**
+     * Removes the fault.
+     */
     void lift() throws IOException, InterruptedException;
   }
 
-  /** Begins a fault that hits a member. A fault that ends by itself has ended when this returns. */
+  /**
+   * Starts a fault on a member. If the fault ends by itself, this method returns after it has ended.
+   */
   public InForce begin(Fault fault, Member member) throws IOException, InterruptedException {
     return switch (fault) {
       case Fault.DiskIops slow -> diskIops(member, slow.iops());
@@ -151,7 +161,9 @@ public final class Injector {
     return () -> member.group().limitBytes(member.disk().device(), 0);
   }
 
-  /** etcdctl is in the member's group, so that the two share the disk's limits. */
+  /**
+   * Saves a snapshot to the member's disk. etcdctl runs in the member's cgroup, so both processes share the disk limits.
+   */
   private void saveSnapshot(Member member) throws IOException, InterruptedException {
     Path file = member.disk().mount().resolve("snapshot");
     Process etcdctl =
@@ -181,7 +193,7 @@ public final class Injector {
   }
 
   /**
-   * strace stays attached only for one call. The next call is delayed by no more than what is left.
+   * Delays one fdatasync of the WAL. strace detaches when that delay is over, so the next call is delayed only until strace has detached.
    */
   private InForce syncStall(Member member, int millis) throws IOException {
     try (Strace strace = new Strace(member.pid(), millis, 1, member.wal(), helpers, directory)) {
@@ -239,7 +251,7 @@ public final class Injector {
   private InForce memoryLimit(Member member, int mib) throws IOException {
     Path file = member.disk().mount().resolve("large");
     member.group().limitMemory((long) mib << 20);
-    // A disk in memory would refill the page cache without any wait.
+    // Limit reads, because a RAM-backed disk would otherwise refill the page cache instantly.
     member.group().limitReads(member.disk().device(), REFILL_IOPS);
     Process fio =
         fio(
@@ -267,7 +279,9 @@ public final class Injector {
     return helper(group, command.toArray(String[]::new));
   }
 
-  /** The neighbour is in the member's group, so that the two share the disk's IOPS. */
+  /**
+   * Starts a process that competes for the member's disk. It runs in the member's cgroup, so both processes share the IOPS limit.
+   */
   private InForce neighbour(Member member, int iops) throws IOException {
     member.group().limitWrites(member.disk().device(), iops);
     Path file = member.disk().mount().resolve("neighbour");

@@ -3,11 +3,11 @@ package io.etcdprobe.examples.lab.fault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fault of a timeline.
+ * Schedules one fault in a scenario's timeline.
  *
- * @param at seconds after the watchdog's first line
- * @param until when the fault is lifted; null if it ends by itself or stays to the end
- * @param member the member that it hits
+ * @param at the start time of the fault, in seconds after the watchdog's first line of output
+ * @param until the end time of the fault in seconds, or null if the fault ends by itself or lasts until the end of the scenario
+ * @param member the member into which the fault is injected
  */
 public record Step(double at, @Nullable Double until, Target member, Fault fault) {
 

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * While attached, makes every fdatasync of a process end later. It also costs the process some time
- * at each of its system calls.
+ * Attaches strace to a process to delay its fdatasync calls. While attached, strace also adds some overhead to every system call of the process.
  */
 public final class Strace implements AutoCloseable {
 
@@ -28,15 +27,17 @@ public final class Strace implements AutoCloseable {
   private final long pid;
 
   /**
-   * A call that was delayed.
+   * An fdatasync call that strace delayed.
    *
-   * @param epochNanos when it began, since 1970
+   * @param epochNanos the start time of the call, in nanoseconds since the Unix epoch
    */
   public record Delayed(long epochNanos) {}
 
   /**
-   * @param every delay one in this many fdatasyncs
-   * @param file delay only fdatasyncs of this file; null for all
+   * Starts strace on the given process.
+   *
+   * @param every the spacing of the delays, where N delays every Nth fdatasync call
+   * @param file the only file for which calls are delayed, or null for all files
    */
   public Strace(long pid, int millis, int every, @Nullable Path file, Group group, Path directory)
       throws IOException {
@@ -94,12 +95,16 @@ public final class Strace implements AutoCloseable {
     }
   }
 
-  /** The first call that was delayed, if there was one yet. */
+  /**
+   * Returns the first delayed call, or empty if no call has been delayed yet.
+   */
   Optional<Delayed> first() throws IOException {
     return Files.readAllLines(output).stream().flatMap(line -> parse(line).stream()).findFirst();
   }
 
-  /** Reads {@code THREAD SECONDS.MICROS fdatasync(11) = 0 (DELAYED) <0.000578>}. */
+  /**
+   * Parses a line of strace output such as {@code THREAD SECONDS.MICROS fdatasync(11) = 0 (DELAYED) <0.000578>}.
+   */
   public static Optional<Delayed> parse(String line) {
     String[] fields = line.strip().split("\\s+", -1);
     if (fields.length < 3 || !line.contains("(DELAYED)") || !line.contains("fdatasync")) {

@@ -3,18 +3,22 @@ package io.etcdprobe.examples.lab.fault;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * The member of a fault or an expected finding. {@link #LEADER}, {@link #FOLLOWER} and {@link #ANY}
- * are chosen once in a play, when its first fault is due. They stay the same member afterwards,
- * whatever role it has then.
+ * Selects the member for a fault or an expected finding. {@link #LEADER}, {@link #FOLLOWER} and {@link #ANY} are resolved once per scenario run, when the first fault is due. After that, they refer to the same member even if its role changes.
  */
 public enum Target {
-  /** The leader of that time. */
+  /**
+   * The member that is the leader when the first fault is due.
+   */
   @JsonProperty("leader")
   LEADER,
-  /** One of the followers of that time. */
+  /**
+   * A member that is a follower when the first fault is due.
+   */
   @JsonProperty("follower")
   FOLLOWER,
-  /** One of the members at random. */
+  /**
+   * A randomly chosen member.
+   */
   @JsonProperty("any")
   ANY,
   @JsonProperty("m1")
@@ -23,13 +27,19 @@ public enum Target {
   M2,
   @JsonProperty("m3")
   M3,
-  /** The member that a fault adds and starts. */
+  /**
+   * The fourth member, which a fault adds to the cluster and starts.
+   */
   @JsonProperty("m4")
   M4,
-  /** The whole cluster: a finding without a member. */
+  /**
+   * The whole cluster, for findings that name no member.
+   */
   @JsonProperty("cluster")
   CLUSTER,
-  /** Each of the members. As an expected finding: any member or the cluster. */
+  /**
+   * Every member. In an expected finding, this value matches any member or the whole cluster.
+   */
   @JsonProperty("all")
   ALL
 }

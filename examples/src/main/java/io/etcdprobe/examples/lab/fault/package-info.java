@@ -1,4 +1,6 @@
-/** The faults: kinds, times, targets and injection. */
+/**
+ * Defines the fault types, their timing and their targets, and injects the faults.
+ */
 @NullMarked
 package io.etcdprobe.examples.lab.fault;
 

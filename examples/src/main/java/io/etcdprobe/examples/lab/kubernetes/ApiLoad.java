@@ -16,17 +16,20 @@ import java.util.function.LongConsumer;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends 10 writes, one GET and one LIST a second, to each API server in turn. The load is open
- * loop: it never waits for a response, and never retries.
+ * Sends 10 writes, one GET and one LIST per second, distributed round-robin across the API servers. The load is open-loop, so it never waits for a response and never retries.
  */
 final class ApiLoad implements AutoCloseable {
 
-  /** Longer than an API server's own limit of 60s, so it is the server that fails a request. */
+  /**
+   * The request timeout. It exceeds the API server's own 60s limit, so the server fails a slow request before the client does.
+   */
   static final Duration TIMEOUT = Duration.ofSeconds(65);
 
   private static final int WRITES_PER_SECOND = 10;
 
-  /** An API server gives up on a write after 34s, so two writes never meet on one object. */
+  /**
+   * The number of objects that are written in turn. An API server aborts a write after 34s, so two writes to the same object never overlap.
+   */
   private static final int OBJECTS = 35 * WRITES_PER_SECOND;
 
   private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
@@ -46,6 +49,8 @@ final class ApiLoad implements AutoCloseable {
   }
 
   /**
+   * Creates the load without starting it.
+   *
    * @param servers the URLs of the API servers
    */
   ApiLoad(List<String> servers, SSLContext tls) {
@@ -53,7 +58,9 @@ final class ApiLoad implements AutoCloseable {
     http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build();
   }
 
-  /** Returns whether an API server is ready and has created the namespace of the load. */
+  /**
+   * Returns whether an API server is ready and has created the namespace that the load uses.
+   */
   boolean ready(int server) throws InterruptedException {
     try {
       send(server, "GET", "/readyz", "");
@@ -77,7 +84,7 @@ final class ApiLoad implements AutoCloseable {
     every(1000, number -> record(reads, number + 1, () -> list(number + 1)));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // it runs until close
+  @SuppressWarnings("FutureReturnValueIgnored") // The task runs until close() is called.
   private void every(long millis, LongConsumer action) {
     AtomicLong count = new AtomicLong();
     timer.scheduleAtFixedRate(
@@ -103,7 +110,9 @@ final class ApiLoad implements AutoCloseable {
     acknowledged.accumulateAndGet(number, Math::max);
   }
 
-  /** Lists the object of the last acknowledged write, which a consistent LIST must include. */
+  /**
+   * Lists the object that was changed by the last acknowledged write. A consistent LIST must include that write.
+   */
   private void list(long server) throws IOException, InterruptedException {
     long written = acknowledged.get();
     String list =
@@ -138,7 +147,7 @@ final class ApiLoad implements AutoCloseable {
     if (response.statusCode() / 100 != 2) {
       String text = response.body();
       String message = text.startsWith("{") ? JSON.readTree(text).path("message").asText() : text;
-      // Without numbers and addresses, equal errors can be counted together.
+      // Mask numbers and addresses, so that errors of the same kind are counted together.
       throw new IOException(response.statusCode() + " " + message.replaceAll("\\d[\\d.:]*", "N"));
     }
     return response.body();

@@ -23,15 +23,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API server on the node of each member, a controller manager and a scheduler on the node of m1,
- * and a load. As with kubeadm, the controllers use the API server of their own node. Times are
- * those of {@link System#nanoTime}.
+ * Runs a Kubernetes control plane and a client load. Each member's node has an API server, and m1's node also has a controller manager and a scheduler. As with kubeadm, the controllers use the API server on their own node. Times are {@link System#nanoTime} values.
  */
 public final class ControlPlane {
 
   /**
-   * The environment variable that names the directory of the programs. Without it they must be on
-   * the path.
+   * The environment variable that names the directory of the Kubernetes binaries. If it is not set, the binaries must be on the PATH.
    */
   public static final String DIRECTORY = "ETCD_PROBE_KUBERNETES_DIR";
 
@@ -50,9 +47,9 @@ public final class ControlPlane {
   }
 
   /**
-   * Starts everything on a running cluster.
+   * Starts the control plane and the client load on a running etcd cluster.
    *
-   * @param cleanup stops everything
+   * @param cleanup takes ownership of the started components and stops them later
    * @throws IOException if an API server is not ready within three minutes
    */
   public ControlPlane(Cleanup cleanup, Scratch scratch, Cluster cluster, Layout layout)
@@ -105,7 +102,9 @@ public final class ControlPlane {
     load.start();
   }
 
-  /** Returns the directory that has the three programs; empty if there is none. */
+  /**
+   * Returns the directory that contains all three Kubernetes binaries, or empty if there is none.
+   */
   public static Optional<Path> programs() {
     String given = System.getenv().getOrDefault(DIRECTORY, "");
     return Stream.of(
@@ -117,7 +116,9 @@ public final class ControlPlane {
         .findFirst();
   }
 
-  /** Returns why no control plane can run in this process; empty if one can. */
+  /**
+   * Returns the reason why this process cannot run a control plane, or empty if it can.
+   */
   public static Optional<String> missing() throws IOException {
     if (programs().isEmpty()) {
       return Optional.of(
@@ -165,8 +166,7 @@ public final class ControlPlane {
   }
 
   /**
-   * Waits until both controllers hold their leases and the requests of three seconds have all
-   * succeeded within a second.
+   * Waits until both controllers hold their leases and every request in a 3s window has succeeded in less than 1s.
    *
    * @throws IOException if that takes more than three minutes
    */
@@ -187,7 +187,9 @@ public final class ControlPlane {
         });
   }
 
-  /** Waits until the requests that were sent before a time have succeeded or failed. */
+  /**
+   * Waits until all requests sent before the given time have succeeded or failed.
+   */
   public void awaitResponses(long beforeNanos) throws IOException, InterruptedException {
     await(
         "requests do not end",
@@ -195,8 +197,7 @@ public final class ControlPlane {
   }
 
   /**
-   * Returns what clients felt from the beginning of a run to its end. Call {@link #awaitResponses}
-   * first.
+   * Returns the impact on clients over the whole run. Call {@link #awaitResponses} first.
    */
   public ClientImpact impact(
       long begin,
@@ -218,12 +219,16 @@ public final class ControlPlane {
         alerts);
   }
 
-  /** Returns the writes that were sent in a range. Call {@link #awaitResponses} first. */
+  /**
+   * Returns the writes that were sent in the given time range. Call {@link #awaitResponses} first.
+   */
   public List<ApiRequest> writes(long fromNanos, long toNanos) {
     return load.writes().between(fromNanos, toNanos);
   }
 
-  /** Returns a line for each kind of error that requests of a run got. */
+  /**
+   * Returns one line for each kind of request error that occurred during a run.
+   */
   public List<String> errors(long begin, long end) {
     List<String> lines = new ArrayList<>();
     load.writes()

@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records the results of requests. Times are those of {@link System#nanoTime}, and ranges select by
- * the time of sending.
+ * Records the results of requests. Times are {@link System#nanoTime} values. A request belongs to a time range if it was sent in that range.
  */
 final class RequestLog {
 
@@ -26,12 +25,16 @@ final class RequestLog {
     results.add(request);
   }
 
-  /** Returns whether all requests that were sent before this time have ended. */
+  /**
+   * Returns whether all requests sent before the given time have completed.
+   */
   synchronized boolean completeUntil(long nanos) {
     return pending.stream().allMatch(sent -> sent - nanos >= 0);
   }
 
-  /** Sums up the requests of a range that have ended. */
+  /**
+   * Summarizes the completed requests that were sent in the given time range.
+   */
   Requests summary(long fromNanos, long toNanos) {
     List<ApiRequest> range = between(fromNanos, toNanos);
     List<ApiRequest> failed = range.stream().filter(result -> result.error() != null).toList();
@@ -45,7 +48,9 @@ final class RequestLog {
             .orElse(null));
   }
 
-  /** Returns how often each error occurred in a range. */
+  /**
+   * Returns how often each error occurred in the given time range.
+   */
   Map<String, Integer> errors(long fromNanos, long toNanos) {
     Map<String, Integer> counts = new TreeMap<>();
     for (ApiRequest result : between(fromNanos, toNanos)) {
@@ -56,7 +61,9 @@ final class RequestLog {
     return counts;
   }
 
-  /** Returns the requests of a range that have ended. */
+  /**
+   * Returns the completed requests that were sent in the given time range.
+   */
   synchronized List<ApiRequest> between(long fromNanos, long toNanos) {
     return results.stream()
         .filter(result -> result.sentNanos() - fromNanos >= 0 && result.sentNanos() - toNanos < 0)

@@ -16,8 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a Kubernetes component, restarts it when it exits as a kubelet would, and follows its lease
- * in its log.
+ * Runs a Kubernetes component and, like a kubelet, restarts it when it exits. Reads the component's log to track its leader election lease.
  */
 final class StaticPod implements AutoCloseable {
 
@@ -33,9 +32,9 @@ final class StaticPod implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Starts the program.
+   * Starts the component.
    *
-   * @param node its host name, from which an API server derives its identity
+   * @param node the host name of the component, from which an API server derives its identity
    */
   StaticPod(Path program, List<String> flags, String node, Group group, Path directory)
       throws IOException {
@@ -77,7 +76,7 @@ final class StaticPod implements AutoCloseable {
       return null;
     }
     ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
-    // Three nodes share one machine, so trade memory for CPU time.
+    // Three nodes share one machine, so use more memory to save CPU time.
     builder.environment().put("GOMAXPROCS", "1");
     builder.environment().put("GOGC", "400");
     process = group.start(command, builder);
@@ -85,8 +84,7 @@ final class StaticPod implements AutoCloseable {
   }
 
   /**
-   * Reads the log until the process exits. A lease is lost when renewing stops, up to 5s before the
-   * exit.
+   * Reads the log until the process exits. A lease counts as lost when the component stops renewing it, which is up to 5s before the process exits.
    */
   private void follow(Process running) throws IOException {
     long gaveUpNanos = 0;
@@ -113,7 +111,9 @@ final class StaticPod implements AutoCloseable {
     return holdsLease;
   }
 
-  /** Returns all leases lost since the first start, with times of {@link System#nanoTime}. */
+  /**
+   * Returns all leases lost since the first start. Times are {@link System#nanoTime} values.
+   */
   List<LostLease> lostLeases() {
     return List.copyOf(lostLeases);
   }

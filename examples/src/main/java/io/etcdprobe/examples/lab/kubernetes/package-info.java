@@ -1,4 +1,6 @@
-/** Runs a Kubernetes control plane and its clients on the members of the lab. */
+/**
+ * Runs a Kubernetes control plane and its clients on top of the lab's etcd cluster.
+ */
 @NullMarked
 package io.etcdprobe.examples.lab.kubernetes;
 

@@ -7,16 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An expected finding of a scenario.
+ * Describes a finding that the watchdog is expected to report in a scenario.
  *
- * @param member its member
- * @param causes accepted causes; the first is the exact one
- * @param from seconds; if a fault begins at that time, this stands for the moment when it really
- *     began
- * @param to seconds; if a fault ends at that time, this stands for the moment when it really ended
- * @param severity the lowest severity that counts as found, warning if none is given; if this is
- *     info, no higher severity is right
- * @param may whether it is optional, such as a consequence of a fault
+ * @param member the member that the finding must name
+ * @param causes the accepted causes, starting with the exact cause
+ * @param from the start time in seconds. If a fault is scheduled to start at this time, its actual start time is used.
+ * @param to the end time in seconds. If a fault is scheduled to end at this time, its actual end time is used.
+ * @param severity the lowest severity that counts as a detection. The default is warning. If the value is info, a higher severity counts as wrong.
+ * @param may whether the finding is optional, for example because it is a side effect of a fault
  */
 public record ExpectedFinding(
     Target member, List<Cause> causes, Severity severity, double from, double to, boolean may) {

@@ -10,19 +10,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence of faults with the expected findings, played on a cluster.
+ * Describes a sequence of faults to inject into a cluster, and the findings that they are expected to cause.
  *
- * @param name its name; the file has the same name with {@code .json}
- * @param description one sentence
- * @param healthy whether no warning is expected
- * @param load the clients' load
- * @param seconds how long the cluster is watched
- * @param layout the members' URLs
- * @param sidecar whether a sidecar beside m1 watches instead of {@code watch}
- * @param probeDir whether that sidecar has a disk probe; true by default
- * @param databaseMib initial size of the database
- * @param etcd more arguments for each member
- * @param timeline the faults
+ * @param name the scenario's name, which is also its file name without {@code .json}
+ * @param description a one-sentence description
+ * @param healthy true if no warning is expected
+ * @param load the client load
+ * @param seconds how long the cluster is monitored, in seconds
+ * @param layout the layout of the members' URLs
+ * @param sidecar whether a sidecar next to m1 monitors the cluster instead of the {@code watch} command
+ * @param probeDir whether the sidecar has a disk probe. The default is true.
+ * @param databaseMib the initial size of the database, in MiB
+ * @param etcd additional command-line arguments for each member
+ * @param timeline the faults to inject
  * @param truth the expected findings
  */
 public record Scenario(
@@ -39,9 +39,13 @@ public record Scenario(
     List<Step> timeline,
     List<ExpectedFinding> truth) {
 
-  /** The clients' constant load of puts, over a fixed set of keys in turn. */
+  /**
+   * A constant client load of put requests that cycle through a fixed set of keys.
+   */
   public enum Load {
-    /** Nothing at all. */
+    /**
+     * No client requests.
+     */
     @JsonProperty("none")
     NONE(0, 0),
     @JsonProperty("idle")
@@ -104,17 +108,23 @@ public record Scenario(
     this.truth.forEach(expected -> requireWithin(expected.to()));
   }
 
-  /** Whether it needs a second build of etcd. */
+  /**
+   * Returns whether the scenario upgrades a member and therefore needs a second etcd build.
+   */
   public boolean upgrades() {
     return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Upgrade);
   }
 
-  /** Returns the cluster that it needs. */
+  /**
+   * Returns the configuration of the cluster that the scenario needs.
+   */
   public Cluster.Plan plan() {
     return new Cluster.Plan(layout, databaseMib, etcd);
   }
 
-  /** Returns whether it restores a backup, after which API servers serve stale data. */
+  /**
+   * Returns whether the scenario restores a backup, after which API servers serve stale data.
+   */
   public boolean restores() {
     return timeline.stream().anyMatch(step -> step.fault() instanceof Fault.Restore);
   }

@@ -47,7 +47,9 @@ public final class ScenarioFile {
                       new KeyReader<>(Severity.class, Severity.values(), Severity::key)))
           .build();
 
-  /** Reads a constant by its name in JSON. */
+  /**
+   * Deserializes an enum constant from its JSON key.
+   */
   private static final class KeyReader<T> extends StdDeserializer<T> {
 
     private static final long serialVersionUID = 1L;
@@ -79,7 +81,9 @@ public final class ScenarioFile {
   private ScenarioFile() {}
 
   /**
-   * @throws IOException with a line for the user that names the file
+   * Reads a scenario from a file.
+   *
+   * @throws IOException if the file is unreadable or invalid. The message is meant for the user and names the file.
    */
   static Scenario read(Path file) throws IOException {
     Scenario scenario;
@@ -108,7 +112,9 @@ public final class ScenarioFile {
     }
   }
 
-  /** All scenarios of a directory, by name. */
+  /**
+   * Reads all scenarios in a directory, sorted by file name.
+   */
   public static List<Scenario> readAll(Path directory) throws IOException {
     List<Path> files;
     try (Stream<Path> found = Files.list(directory)) {
@@ -121,7 +127,9 @@ public final class ScenarioFile {
     return scenarios;
   }
 
-  /** A step's own fields and its fault's parameters are side by side in one object. */
+  /**
+   * Deserializes a step from one JSON object that holds both the step's fields and the fault's parameters.
+   */
   private static final class StepReader extends StdDeserializer<Step> {
 
     StepReader() {

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a scenario's expected findings into those of one play, with real members and times. */
+/**
+ * Resolves a scenario's expected findings for one run, using the actual member names and fault times.
+ */
 public final class ScenarioTimeline {
 
   private static final double SAME_SECOND = 1e-6;
@@ -18,8 +20,10 @@ public final class ScenarioTimeline {
   private final Map<Target, String> roles;
 
   /**
-   * @param faults the faults with their real times
-   * @param roles the members that leader, follower and any stand for
+   * Creates the timeline of one scenario run.
+   *
+   * @param faults the injected faults with their actual times
+   * @param roles the names of the members that were chosen for the targets leader, follower and any
    */
   public ScenarioTimeline(long beginNanos, List<FaultRecord> faults, Map<Target, String> roles) {
     this.beginNanos = beginNanos;
@@ -61,7 +65,9 @@ public final class ScenarioTimeline {
     return beginNanos + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
   }
 
-  /** The name that a finding should have; null if any name is right. */
+  /**
+   * Returns the member name that a finding must have, or null if any name is accepted.
+   */
   public static @Nullable String name(Target target, Map<Target, String> roles) {
     return switch (target) {
       case ALL -> null;

@@ -1,4 +1,6 @@
-/** Scenarios: their files, timelines and expected findings. */
+/**
+ * Defines scenarios, including their files, timelines and expected findings.
+ */
 @NullMarked
 package io.etcdprobe.examples.lab.scenario;
 

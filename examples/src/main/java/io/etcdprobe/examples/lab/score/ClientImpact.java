@@ -4,16 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the clients of a Kubernetes control plane felt during one run. All times are nanoseconds on
- * the same clock.
+ * Describes how the clients of a Kubernetes control plane were affected during one run. All times are in nanoseconds on the same clock.
  *
- * @param faultFromNanos when the first fault began, or the run if it had none
- * @param faultToNanos when the last fault ended, or the run if it had none
+ * @param faultFromNanos the start of the first fault, or the start of the run if there was no fault
+ * @param faultToNanos the end of the last fault, or the end of the run if there was no fault
  * @param writes the writes that were sent during the run
- * @param writesInFault those of them that were sent during the fault
- * @param reads the GETs and LISTs; a LIST that misses an acknowledged write counts as failed
- * @param lostLeases in order of time
- * @param alerts in order of time; null if no Prometheus evaluated alerts
+ * @param writesInFault the writes that were sent during the fault
+ * @param reads the GET and LIST requests. A LIST that misses an acknowledged write counts as failed.
+ * @param lostLeases the leases that controllers lost, in chronological order
+ * @param alerts the Prometheus alerts in chronological order, or null if alerts were not evaluated
  */
 public record ClientImpact(
     long faultFromNanos,
@@ -25,24 +24,28 @@ public record ClientImpact(
     @Nullable List<Alert> alerts) {
 
   /**
-   * A summary of requests.
+   * Summarizes a set of requests.
    *
-   * @param longestNanos the longest wait for a response, successful or not
-   * @param firstFailure the failure that a client saw first; null if there was none
+   * @param longestNanos the highest latency of any request, successful or not, in nanoseconds
+   * @param firstFailure the first failure that a client saw, or null if no request failed
    */
   public record Requests(int sent, int failed, long longestNanos, @Nullable Failure firstFailure) {}
 
-  /** When a failed request was sent, and when its client got the error. */
+  /**
+   * Holds the time when a failed request was sent and the time when the client received the error.
+   */
   public record Failure(long sentNanos, long failedNanos) {}
 
-  /** A controller gave up renewing its lease, and exited. */
+  /**
+   * Records that a controller stopped renewing its lease and exited.
+   */
   public record LostLease(long atNanos, String controller) {}
 
   /**
-   * The first time that a Prometheus alert had a state.
+   * Records the first time that a Prometheus alert reached a given state.
    *
    * @param state {@code pending} or {@code firing}
-   * @param severity the alert's label
+   * @param severity the value of the alert's severity label
    */
   public record Alert(long atNanos, String state, String severity, String name) {}
 }

@@ -7,15 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ExpectedFinding} in one play, with its real member and its real times.
+ * An {@link ExpectedFinding} that is resolved to the actual member and times of one scenario run.
  *
- * @param member the member to name; null if any name is right
- * @param causes the causes that are accepted; the first is the exact one
- * @param severity the lowest severity that counts as found; if this is info, no higher severity is
- *     right
- * @param required whether it has to be found
- * @param fromNanos on the clock of {@link System#nanoTime}
- * @param toNanos on the same clock
+ * @param member the member that the finding must name, or null if any member is accepted
+ * @param causes the accepted causes, starting with the exact cause
+ * @param severity the lowest severity that counts as a detection. If the value is info, a higher severity counts as wrong.
+ * @param required whether the watchdog must report the finding
+ * @param fromNanos the start time, as a {@link System#nanoTime} value
+ * @param toNanos the end time, as a {@link System#nanoTime} value
  */
 public record Expectation(
     @Nullable String member,
@@ -29,28 +28,38 @@ public record Expectation(
     causes = List.copyOf(causes);
   }
 
-  /** Whether it is true at a time, or was within the grace before. */
+  /**
+   * Returns whether this expectation is active at the given time, including the grace period after its end.
+   */
   boolean standsAt(long nanos, long graceNanos) {
     return nanos - fromNanos >= 0 && nanos - toNanos <= graceNanos;
   }
 
-  /** Whether a finding is about this, at any time. */
+  /**
+   * Returns whether a finding has the expected member and an accepted cause. Ignores time and severity.
+   */
   boolean matches(WatchdogReport.Finding finding) {
     return (member == null || member.equals(finding.member()))
         && causes.stream().anyMatch(cause -> cause.key().equals(finding.cause()));
   }
 
-  /** Whether a finding meets this, at any time. */
+  /**
+   * Returns whether a finding matches this expectation and has at least the expected severity. Ignores time.
+   */
   boolean foundBy(WatchdogReport.Finding finding) {
     return finding.severity().compareTo(severity) >= 0 && matches(finding);
   }
 
-  /** Whether it is worth a warning, so that it excuses a warning. */
+  /**
+   * Returns whether the expected severity is warning or higher. Only such an expectation can justify a warning.
+   */
   boolean worthAWarning() {
     return severity.compareTo(Severity.INFO) > 0;
   }
 
-  /** Whether a finding names the exact cause. */
+  /**
+   * Returns whether a finding matches this expectation and names the exact cause.
+   */
   boolean exact(WatchdogReport.Finding finding) {
     return matches(finding) && causes.getFirst().key().equals(finding.cause());
   }

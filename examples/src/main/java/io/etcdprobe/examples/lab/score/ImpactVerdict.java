@@ -9,23 +9,31 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a watchdog was critical before the control plane was damaged.
+ * Shows whether a watchdog reported a critical finding before the control plane was damaged.
  *
- * @param warning the first warning or critical finding since the fault began, right or not
- * @param critical the first critical finding since then that matches a required expectation
+ * @param warning the first warning or critical finding after the fault started, whether correct or not, or null if there was none
+ * @param critical the first critical finding after the fault started that matches a required expectation, or null if there was none
  */
 public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullable Said critical) {
 
-  /** Failed writes count as damage above this share of those sent during the fault. */
+  /**
+   * Failed writes count as damage when they exceed this percentage of the writes sent during the fault.
+   */
   private static final int DAMAGE_PERCENT = 5;
 
-  /** The time that a watchdog has if the damage comes sooner. */
+  /**
+   * The minimum time that a watchdog gets to report a fault, even if the damage occurs sooner.
+   */
   private static final long IMMEDIATE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A finding and the time of the first report that had it. */
+  /**
+   * A finding and the time when it was first reported.
+   */
   public record Said(long atNanos, WatchdogReport.Finding finding) {}
 
-  /** Judges reports, which must be in order of time. */
+  /**
+   * Computes the verdict from a watchdog's reports, which must be in chronological order.
+   */
   public static ImpactVerdict of(
       ClientImpact impact, List<Expectation> expectations, List<WatchdogLine> reports) {
     List<WatchdogLine> since =
@@ -54,8 +62,7 @@ public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullab
   }
 
   /**
-   * Returns when the critical finding was due, in nanoseconds after the fault began: at the first
-   * lost lease or failed write, but not within the first 3s. Empty if there was no damage.
+   * Returns the deadline for the critical finding, in nanoseconds after the fault started, or empty if there was no damage. The deadline is the first lost lease or failed write, but at least 3s.
    */
   public OptionalLong dueAfterNanos() {
     ClientImpact.Requests writes = impact.writesInFault();
@@ -67,7 +74,9 @@ public record ImpactVerdict(ClientImpact impact, @Nullable Said warning, @Nullab
     return damage.build().map(at -> Math.max(at - impact.faultFromNanos(), IMMEDIATE_NANOS)).min();
   }
 
-  /** Returns whether there was damage, and the critical finding came too late or never. */
+  /**
+   * Returns whether there was damage and the critical finding was late or missing.
+   */
   public boolean missed() {
     OptionalLong due = dueAfterNanos();
     return due.isPresent()

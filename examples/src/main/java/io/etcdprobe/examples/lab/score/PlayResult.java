@@ -8,17 +8,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A play and its score.
+ * Holds the result and score of one scenario run.
  *
- * @param scenario name of the scenario
- * @param number number of the play of this scenario, from 1
- * @param score null if it could not be played
- * @param begunNanos when the timeline began, on the clock of {@link System#nanoTime}
- * @param roles the members that leader, follower and any stood for
- * @param faults as they really happened
- * @param changes changes of leader that the referee saw
- * @param malformed lines of the watchdog that were not reports
- * @param notes further remarks
+ * @param scenario the name of the scenario
+ * @param number the number of this run of the scenario, starting at 1
+ * @param score the score, or null if the scenario could not be run
+ * @param begunNanos the start of the timeline, as a {@link System#nanoTime} value
+ * @param roles the names of the members that were chosen for the targets leader, follower and any
+ * @param faults the injected faults with their actual times
+ * @param changes the leader changes that the lab recorded
+ * @param malformed the lines of the watchdog's output that were not valid reports
+ * @param notes additional remarks about the run
  */
 public record PlayResult(
     String scenario,

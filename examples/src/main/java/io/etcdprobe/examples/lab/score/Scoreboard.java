@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** Counts results over plays. */
+/**
+ * Aggregates the results of scenario runs.
+ */
 public final class Scoreboard {
 
   private static final double SECONDS_PER_HOUR = 3600;
@@ -22,7 +24,9 @@ public final class Scoreboard {
     plays.computeIfAbsent(play.scenario(), first -> new ArrayList<>()).add(play);
   }
 
-  /** A row for each scenario, and one for all. */
+  /**
+   * Returns a table with one row per scenario and a total row.
+   */
   public Table table() {
     Table table =
         new Table(
@@ -96,7 +100,9 @@ public final class Scoreboard {
         quantile(lead, 0));
   }
 
-  /** A quantile; of two middle values the lower one; NaN if there are no values. */
+  /**
+   * Returns a quantile of the values, or NaN if there are none. If the quantile falls between two values, returns the lower value.
+   */
   static double quantile(List<Double> values, double part) {
     if (values.isEmpty()) {
       return Double.NaN;
@@ -105,7 +111,9 @@ public final class Scoreboard {
     return sorted.get((int) (part * (sorted.size() - 1)));
   }
 
-  /** All facts about every play, for programs. */
+  /**
+   * Returns the full details of every scenario run, for JSON output.
+   */
   public List<Map<String, Object>> json() {
     return plays.values().stream().flatMap(List::stream).map(Scoreboard::json).toList();
   }
@@ -168,7 +176,9 @@ public final class Scoreboard {
     return json;
   }
 
-  /** One play in one line, for a waiting user. */
+  /**
+   * Formats the result of one scenario run as progress output for the user.
+   */
   public static String line(PlayResult play) {
     Scoring.Score score = play.score();
     if (score == null) {

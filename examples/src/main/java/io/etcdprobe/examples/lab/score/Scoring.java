@@ -10,21 +10,22 @@ import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
- * Compares a watchdog's findings in a play with the expected ones.
+ * Compares a watchdog's findings in a scenario run with the expected findings.
  *
- * <p>Findings of {@link Severity#INFO} never count as false, and they match only expectations of
- * that severity. An expectation of that severity excuses nothing. A finding is right while an
- * expectation that it matches is true, or was within the grace before. A finding that is not right
- * is <em>wrong</em> while any expectation is true (grace included), and a <em>false</em> finding
- * otherwise. The same member and cause again within {@link #SAME_EPISODE_NANOS} is the same
- * finding.
+ * <p>A finding is correct if it matches an expectation that is active, including the grace period after its end. An incorrect finding counts as <em>wrong</em> while any expectation is active, and as <em>false</em> otherwise. A finding with the same member and cause that repeats within {@link #SAME_EPISODE_NANOS} counts only once.
+ *
+ * <p>Findings with severity {@link Severity#INFO} never count as false, and they satisfy only expectations of that severity. An expectation of that severity does not justify any warning.
  */
 public final class Scoring {
 
-  /** How long after its end a fault may still be named, unless the lab is told otherwise. */
+  /**
+   * The default grace period, during which a watchdog may still report a fault that has ended.
+   */
   public static final int GRACE_SECONDS = 30;
 
-  /** A finding that comes back after no longer than this is not counted again. */
+  /**
+   * A finding that reappears within this time is not counted again.
+   */
   static final long SAME_EPISODE_NANOS = 10_000_000_000L;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -32,38 +33,39 @@ public final class Scoring {
   private final long graceNanos;
 
   /**
-   * @param graceNanos how long after its end a fault may still be named
+   * Creates a scorer with the given grace period.
+   *
+   * @param graceNanos how long a watchdog may still report a fault after it has ended, in nanoseconds
    */
   public Scoring(long graceNanos) {
     this.graceNanos = graceNanos;
   }
 
   /**
-   * Whether and when an expectation was met.
+   * Records whether and when the watchdog detected an expected finding.
    *
-   * @param seconds from the fault's beginning to the first right finding; empty if missed
-   * @param exact whether the exact cause was named at any time
+   * @param seconds the time from the start of the fault to the first correct finding, or empty if the fault was missed
+   * @param exact whether the watchdog named the exact cause at least once
    */
   public record Detection(Expectation expected, OptionalDouble seconds, boolean exact) {}
 
   /**
-   * A finding that was not right, in an unbroken series of judgements.
+   * An incorrect finding. It counts once for an unbroken series of reports that contain it.
    *
-   * @param second the time of the first such report, in seconds of the play
+   * @param second the time of the first of these reports, in seconds since the start of the run
    */
   public record Blame(String member, String cause, Severity severity, double second) {}
 
   /**
-   * The score of a play.
+   * The score of one scenario run.
    *
-   * @param detections results for the expectations that must be met
-   * @param wrong blames while something else was true
-   * @param falsely findings while nothing was true
-   * @param quietSeconds the time in which there was nothing to find
-   * @param leaderChanges after the play's beginning
-   * @param leadSeconds from the first right finding to the first leader change after the first
-   *     fault's beginning: negative if the finding came later, empty if one of the two is missing
-   * @param judgements lines read
+   * @param detections the results for the required expectations
+   * @param wrong the incorrect findings that were reported while a different finding was expected
+   * @param falsely the findings that were reported while no finding was expected
+   * @param quietSeconds the time during which no finding was expected, in seconds
+   * @param leaderChanges the number of leader changes after the run started
+   * @param leadSeconds the time from the first correct finding to the first leader change after the first fault started, in seconds. It is negative if the finding came later, and empty if either event did not occur.
+   * @param judgements the number of reports that were scored
    */
   public record Score(
       List<Detection> detections,
@@ -77,8 +79,8 @@ public final class Scoring {
   /**
    * Compares the watchdog's reports with the expectations.
    *
-   * @param lines in the order of time
-   * @param changes in the order of time
+   * @param lines the watchdog's reports, in chronological order
+   * @param changes the leader changes, in chronological order
    */
   public Score score(
       long beginNanos,
@@ -166,7 +168,9 @@ public final class Scoring {
     }
   }
 
-  /** The time outside all expectations and their grace. */
+  /**
+   * Returns the number of seconds outside all expectations and their grace periods.
+   */
   private double quietSeconds(long beginNanos, long endNanos, List<Expectation> expectations) {
     long quiet = 0;
     long reached = beginNanos;

@@ -1,9 +1,8 @@
 package io.etcdprobe.examples.lab.score;
 
 /**
- * A line of the watchdog after parsing.
+ * A parsed line of the watchdog's output.
  *
- * @param atNanos when the line came, on the clock of {@link System#nanoTime}; the time in the line
- *     itself is not used
+ * @param atNanos the time when the line was received, as a {@link System#nanoTime} value. The timestamp in the line itself is not used.
  */
 public record WatchdogLine(long atNanos, WatchdogReport report) {}

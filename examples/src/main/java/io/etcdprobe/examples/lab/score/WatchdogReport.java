@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * One report of a watchdog.
  *
- * @param status its status for the whole cluster: ok, warning, critical or unknown
+ * @param status the reported status of the whole cluster, which is ok, warning, critical or unknown
  */
 public record WatchdogReport(String status, List<Finding> findings) {
 
@@ -21,10 +21,10 @@ public record WatchdogReport(String status, List<Finding> findings) {
   private static final Set<String> STATUSES = Set.of("ok", "warning", "critical", "unknown");
 
   /**
-   * One finding.
+   * One finding in a watchdog's report.
    *
    * @param member a member's name, or {@code cluster}
-   * @param cause as written; a text that is not a {@link Cause} is never right
+   * @param cause the cause as the watchdog reported it. A value that is not a {@link Cause} always counts as incorrect.
    */
   public record Finding(String member, String cause, Severity severity) {}
 
@@ -32,7 +32,9 @@ public record WatchdogReport(String status, List<Finding> findings) {
     findings = List.copyOf(findings);
   }
 
-  /** Returns the part of a report that is scored. */
+  /**
+   * Extracts the fields that are needed for scoring from a full report.
+   */
   public static WatchdogReport of(WatchReport report) {
     return new WatchdogReport(
         report.status().key(),
@@ -42,9 +44,9 @@ public record WatchdogReport(String status, List<Finding> findings) {
   }
 
   /**
-   * Reads a line. Fields that the score does not need are ignored.
+   * Parses one JSON line of a watchdog's output. Ignores fields that are not needed for scoring.
    *
-   * @throws IllegalArgumentException if it is no such line; the message has the reason
+   * @throws IllegalArgumentException if the line is not a valid report. The message gives the reason.
    */
   public static WatchdogReport parse(String line) {
     JsonNode json;

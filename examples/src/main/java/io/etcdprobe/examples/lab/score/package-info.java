@@ -1,6 +1,5 @@
 /**
- * The score: a watchdog's findings compared with the real faults. Pure functions without clock and
- * cluster.
+ * Scores a watchdog's findings against the injected faults. The code consists of pure functions that need no clock and no cluster.
  */
 @NullMarked
 package io.etcdprobe.examples.lab.score;

@@ -9,7 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes {@code control-plane.md}, which compares findings and alerts with what clients felt. */
+/**
+ * Generates {@code control-plane.md}, which compares findings and alerts with the impact on Kubernetes clients.
+ */
 final class ControlPlanePage {
 
   private static final String HEAD =
@@ -41,7 +43,9 @@ final class ControlPlanePage {
 
   private ControlPlanePage() {}
 
-  /** Returns the page as Markdown. Outcomes without a control plane are left out. */
+  /**
+   * Returns the page as Markdown. Skips runs that had no Kubernetes control plane.
+   */
   static String of(List<Outcome> outcomes) {
     StringBuilder rows = new StringBuilder();
     List<ImpactVerdict> verdicts = new ArrayList<>();

@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Replays all traces of a directory, and makes the scoreboard from them. */
+/**
+ * Replays all traces in a directory and generates the scoreboard from the results.
+ */
 public final class Corpus {
 
   private Corpus() {}
@@ -35,7 +37,7 @@ public final class Corpus {
   public static String scoreboard(List<Outcome> outcomes) {
     Map<String, List<Outcome>> byScenario = new TreeMap<>();
     for (Outcome outcome : outcomes) {
-      // Without the number of the run.
+      // Remove the run number from the name, so that repeated runs share one row.
       byScenario
           .computeIfAbsent(
               outcome.name().replaceFirst("\\.\\d+$", "").replaceFirst("\\.", " on "),

@@ -14,13 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What really happened during a trace: the part of its {@code .txt} file above the dashes. {@code
- * docs/development/traces.md} has the format. Times are nanoseconds since the first evaluation.
+ * Describes what actually happened during a trace, as written above the line of dashes in the trace's {@code .txt} file. See {@code docs/development/traces.md} for the format. Times are in nanoseconds since the first evaluation.
  *
  * @param fromNanos the start of the scored period
- * @param toNanos its end
- * @param expectations the findings that must or may be made
- * @param impact what Kubernetes clients felt; null if there were none
+ * @param toNanos the end of the scored period
+ * @param expectations the required and optional findings
+ * @param impact the impact on Kubernetes clients, or null if the run had no such clients
  */
 record GroundTruth(
     long fromNanos, long toNanos, List<Expectation> expectations, @Nullable ClientImpact impact) {
@@ -28,9 +27,9 @@ record GroundTruth(
   private static final String ANY_MEMBER = "*";
 
   /**
-   * Parses the lines. Without any, the cluster was healthy all the time.
+   * Parses the text of a ground truth. An empty text means that the cluster was healthy the whole time.
    *
-   * @throws IllegalArgumentException for a malformed line, which the message quotes
+   * @throws IllegalArgumentException if a line is malformed. The message quotes the line.
    */
   static GroundTruth parse(String text) {
     long from = 0;
@@ -82,7 +81,9 @@ record GroundTruth(
         nanos(words[2]));
   }
 
-  /** Returns the lines that {@link #parse} reads, except those of {@link ImpactLines}. */
+  /**
+   * Formats this ground truth for {@link #parse}, without the lines that {@link ImpactLines} writes.
+   */
   String text() {
     StringBuilder text =
         new StringBuilder("scored %s %s\n".formatted(seconds(fromNanos), seconds(toNanos)));

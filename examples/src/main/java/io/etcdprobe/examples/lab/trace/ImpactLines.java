@@ -16,7 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the lines of a ground truth that hold a {@link ClientImpact}. */
+/**
+ * Parses and formats the lines of a ground truth file that describe a {@link ClientImpact}.
+ */
 final class ImpactLines {
 
   private static final Pattern FAULT = Pattern.compile("fault (\\S+) (\\S+)");
@@ -36,7 +38,9 @@ final class ImpactLines {
   private long from;
   private long to;
 
-  /** Reads a line, and returns false if it is not one of these. */
+  /**
+   * Parses one line. Returns false if the line does not describe client impact.
+   */
   boolean read(String line) {
     Matcher match = FAULT.matcher(line);
     if (match.matches()) {
@@ -66,9 +70,9 @@ final class ImpactLines {
   }
 
   /**
-   * Returns what was read; null if there was no {@code felt} line.
+   * Returns the parsed impact, or null if there was no {@code felt} line.
    *
-   * @throws IllegalArgumentException if only some of those lines were there
+   * @throws IllegalArgumentException if some of the required {@code felt} lines are missing
    */
   @Nullable ClientImpact impact() {
     return felt.isEmpty()
@@ -91,7 +95,9 @@ final class ImpactLines {
     return requests;
   }
 
-  /** Returns the lines, with times in seconds since {@code startNanos}. */
+  /**
+   * Formats the impact as lines of text, with times in seconds since {@code startNanos}.
+   */
   static String text(ClientImpact impact, long startNanos) {
     List<String> lines = new ArrayList<>();
     lines.add(

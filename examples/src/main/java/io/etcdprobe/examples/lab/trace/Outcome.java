@@ -22,15 +22,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules made of a trace.
+ * Holds the result of running the detection rules on a trace.
  *
- * @param name of the {@link TraceCase}
- * @param periods the findings, in order of time. A change of severity starts a new period
+ * @param name the name of the {@link TraceCase}
+ * @param periods the periods in which findings were reported, in chronological order. A change of severity starts a new period.
  * @param score the comparison with the ground truth
- * @param verdict the comparison with what Kubernetes clients felt; null if there were none
- * @param examples one finding for each wording that occurred, ignoring the numbers in it
- * @param moves the leader moves that {@code --protect dry-run} would have made
- * @param wrongMoves those of them that the ground truth does not justify
+ * @param verdict the comparison with the impact on Kubernetes clients, or null if the run had no such clients
+ * @param examples one example of each distinct finding message, ignoring the numbers in the messages
+ * @param moves the leadership transfers that {@code --protect dry-run} would have made
+ * @param wrongMoves the leadership transfers that the ground truth does not justify
  */
 public record Outcome(
     String name,
@@ -44,13 +44,15 @@ public record Outcome(
   private static final Set<Cause> DISK_OR_CPU =
       Set.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED);
 
-  /** A leader move between two members, by their names. */
+  /**
+   * A leadership transfer between two members, which are identified by name.
+   */
   public record Move(long atNanos, String from, String to) {}
 
   /**
-   * A time in which something was reported.
+   * A period during which a finding or an unknown status was reported.
    *
-   * @param what member, cause and severity, or that the status was unknown
+   * @param what the member, cause and severity of the finding, or {@code status unknown}
    */
   public record Period(long fromNanos, long toNanos, String what) {}
 
@@ -98,7 +100,9 @@ public record Outcome(
         moves.stream().filter(move -> !justified(move, truth)).toList());
   }
 
-  /** A move is right if a disk or CPU fault was injected on its source, and none on its target. */
+  /**
+   * Returns whether a leadership transfer was justified. It is justified if a disk or CPU fault was injected into the old leader but not into the new leader.
+   */
   private static boolean justified(Move move, GroundTruth truth) {
     Set<String> faulty =
         truth.expectations().stream()
@@ -121,7 +125,9 @@ public record Outcome(
     return reported;
   }
 
-  /** Returns a line for each miss, wrong finding and false alarm. */
+  /**
+   * Returns one line for each missed fault, wrong finding, false alarm and unjustified leadership transfer.
+   */
   public List<String> mistakes() {
     List<String> mistakes = new ArrayList<>();
     for (Scoring.Detection detection : score.detections()) {
@@ -140,7 +146,9 @@ public record Outcome(
     return mistakes;
   }
 
-  /** Returns the periods, the moves and the mistakes, one per line. */
+  /**
+   * Returns the finding periods, leadership transfers and mistakes, one per line.
+   */
   public String text() {
     Stream<String> findings =
         periods.stream()

@@ -6,15 +6,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** The program behind {@code examples/lab/replay}. It runs in the root of the repository. */
-@SuppressWarnings("SystemOut") // a command's output
+/**
+ * Implements the {@code examples/lab/replay} command. It must run in the root directory of the repository.
+ */
+@SuppressWarnings("SystemOut") // This command writes its output to the console.
 public final class ReplayCommand {
 
   static final Path TRACES = Path.of("examples/lab/traces");
 
   private ReplayCommand() {}
 
-  /** Exits with 0 if the findings are as expected or were rewritten, 1 if not, and 3 on errors. */
+  /**
+   * Runs the command. Exits with 0 if the findings match the expected ones or were rewritten, 1 if they differ, and 3 on errors.
+   */
   public static void main(String[] arguments) {
     try {
       switch (arguments.length == 0 ? "" : arguments[0]) {
@@ -64,7 +68,9 @@ public final class ReplayCommand {
     return changed == 0;
   }
 
-  /** Prints the lines of one text that the other does not have. */
+  /**
+   * Prints the lines of {@code text} that do not appear in {@code other}.
+   */
   private static void printMissing(String sign, String text, String other) {
     List<String> lines = other.lines().toList();
     text.lines()

@@ -24,10 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trace and the {@code .txt} file beside it. That file has the ground truth, a line of dashes,
- * and the findings that the rules are expected to make.
+ * Pairs a trace with the {@code .txt} file next to it. That file contains the ground truth, a line of dashes, and the findings that the rules are expected to report.
  *
- * @param trace named {@code NAME.trace}, with {@code .xz} or {@code .gz} if it is compressed
+ * @param trace the trace file, named {@code NAME.trace}, with an additional {@code .xz} or {@code .gz} suffix if it is compressed
  */
 public record TraceCase(Path trace) {
 
@@ -35,7 +34,9 @@ public record TraceCase(Path trace) {
   private static final String DASHES = "----\n";
   private static final Pattern NUMBER = Pattern.compile("[0-9.]+");
 
-  /** Returns the cases in a directory, by name. */
+  /**
+   * Returns the trace cases in a directory, sorted by name.
+   */
   public static List<TraceCase> in(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files
@@ -51,18 +52,24 @@ public record TraceCase(Path trace) {
     return SUFFIX.matcher(trace.getFileName().toString()).replaceFirst("");
   }
 
-  /** Returns the file with the ground truth and the expected findings, which may not exist. */
+  /**
+   * Returns the path of the file with the ground truth and the expected findings. The file may not exist.
+   */
   public Path textFile() {
     return trace.resolveSibling(name() + ".txt");
   }
 
-  /** Returns the expected text of the {@link Outcome}; null if none has been written yet. */
+  /**
+   * Returns the expected text of the {@link Outcome}, or null if none has been saved yet.
+   */
   public @Nullable String expected() throws IOException {
     String[] parts = parts();
     return parts.length > 1 ? parts[1] : null;
   }
 
-  /** Makes an outcome the expected one. The ground truth stays as it is. */
+  /**
+   * Saves the outcome as the expected result. The ground truth is not changed.
+   */
   public void expect(Outcome outcome) throws IOException {
     Files.writeString(textFile(), parts()[0].strip() + "\n" + DASHES + outcome.text());
   }
@@ -82,7 +89,7 @@ public record TraceCase(Path trace) {
     try (Replay replay = new Replay(trace)) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
         reports.add(new WatchdogLine(step.elapsedNanos(), WatchdogReport.of(step.report())));
-        // A trace has no reads of the hold.
+        // Traces do not record whether leader protection was on hold, so assume that it was not.
         Instant now = Instant.EPOCH.plusNanos(step.elapsedNanos());
         protector.update(SituationReader.read(step.evaluation(), now, Situation.Hold.NONE), null);
         for (ProtectionEvent event : protector.report().events()) {

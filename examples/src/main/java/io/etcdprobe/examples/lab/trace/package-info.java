@@ -1,4 +1,6 @@
-/** The corpus of recorded traces: ground truth, expected findings and the scoreboard. */
+/**
+ * Manages the recorded traces with their ground truth and expected findings, and generates the scoreboard.
+ */
 @NullMarked
 package io.etcdprobe.examples.lab.trace;
 

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the real programs for a short time. It asserts that everything was seen, not how long it
- * took.
+ * Runs the real programs for a short time. The test asserts that all calls were traced, not how long they took.
  */
 class FidelityRoundIT {
 
@@ -34,7 +33,7 @@ class FidelityRoundIT {
   }
 
   @Test
-  void theKernelSeesEverySyncOfEtcdAndOfTheProbeAndNothingStays() throws Exception {
+  void tracesEverySyncOfEtcdAndProbeAndLeavesNothingBehind() throws Exception {
     try (Cleanup cleanup = new Cleanup("bench")) {
       TraceFs trace = cleanup.own(new TraceFs(FidelityRound.EVENTS));
       FidelityRound round =

@@ -11,7 +11,9 @@ class SyncAccountTest {
   private static final int WAL = 7;
   private static final int DATABASE = 9;
 
-  /** A window from 1 s to 2 s. */
+  /**
+   * The statistics under test, for the window from 1s to 2s.
+   */
   private final SyncAccount account =
       new SyncAccount(
           1_000_000_000L,
@@ -40,7 +42,7 @@ class SyncAccountTest {
   }
 
   @Test
-  void tellsHowLongAThreadWaitedForAProcessorMeanwhile() {
+  void measuresCpuWaitDuringSync() {
     line(1, "1.100000", "fdatasync(fd: 7)");
     account.accept(
         "x-9 [000] d..2. 1.100200: sched_waking: comm=etcd pid=1 prio=120 target_cpu=000");
@@ -60,7 +62,7 @@ class SyncAccountTest {
   }
 
   @Test
-  void leavesOutWhatReachesBeyondTheWindow() {
+  void ignoresSyncsThatCrossTheWindowBoundary() {
     line(1, "0.999999", "fdatasync(fd: 7)");
     line(1, "1.000100", "fdatasync -> 0x0");
     line(1, "1.999999", "fdatasync(fd: 7)");
@@ -70,7 +72,7 @@ class SyncAccountTest {
   }
 
   @Test
-  void leavesOutAnExitWithoutAnEntryAndAFailedCall() {
+  void ignoresExitWithoutEntryAndFailedCall() {
     line(1, "1.100000", "fdatasync -> 0x0");
     line(1, "1.200000", "fdatasync(fd: 7)");
     line(1, "1.200100", "fdatasync -> 0xfffffffffffffffb");
@@ -90,7 +92,7 @@ class SyncAccountTest {
   }
 
   @Test
-  void tellsThatEventsWereLost() {
+  void reportsLostEvents() {
     assertThat(account.complete()).isTrue();
 
     account.accept("CPU:0 [LOST 3 EVENTS]");
@@ -99,7 +101,7 @@ class SyncAccountTest {
   }
 
   @Test
-  void knowsEtcdsFilesByTheirPaths() {
+  void recognizesEtcdFilesByPath() {
     assertThat(Role.of("/d/member/wal/0000000000000000-0000000000000000.wal")).isEqualTo(Role.WAL);
     assertThat(Role.of("/d/member/wal/0.tmp (deleted)")).isEqualTo(Role.WAL);
     assertThat(Role.of("/d/member/snap/db (deleted)")).isEqualTo(Role.DATABASE);

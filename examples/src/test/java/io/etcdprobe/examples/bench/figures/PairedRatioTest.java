@@ -17,11 +17,13 @@ class PairedRatioTest {
   private static final int SECONDS = 20;
   private static final int IN_A_SECOND = 60;
 
-  /** Nanoseconds that a sync takes where nothing disturbs it. */
+  /**
+   * The latency of a sync without any noise, in nanoseconds.
+   */
   private static final double BODY = 1e6;
 
   @Test
-  void theSameTimesHaveARatioOfOneHoweverTheMachineWasDisturbed() {
+  void identicalLatenciesHaveRatioOneDespiteNoise() {
     Random random = new Random(1);
     List<long[]> times = seconds(random, disturbances(random), 1);
 
@@ -32,16 +34,16 @@ class PairedRatioTest {
   }
 
   /**
-   * Few blocks make such an interval somewhat too narrow: Efron and Tibshirani, 1993, chapter 14.
+   * The test requires only 88%, because a bootstrap interval is slightly too narrow when there are few blocks (Efron and Tibshirani, 1993, chapter 14).
    */
   @Test
-  void theIntervalHoldsTheTrueFactorAboutNineteenTimesOutOfTwenty() {
+  void intervalContainsTrueRatioInMostRuns() {
     assertThat(held(1.2, PairedRatio::means)).isGreaterThan(0.88);
     assertThat(held(0.8, ratio -> ratio.quantiles(0.5))).isGreaterThan(0.88);
   }
 
   @Test
-  void aShareOverALimitIsCountedOnBothSides() {
+  void comparesFractionsOverLimit() {
     List<long[]> ours = List.of(new long[] {1, 5, 5, 5}, new long[] {1, 1, 1, 5});
     List<long[]> theirs = List.of(new long[] {1, 1, 5, 5}, new long[] {1, 1, 1, 1});
 
@@ -50,7 +52,7 @@ class PairedRatioTest {
   }
 
   @Test
-  void whatHasNothingBesideItHasNoRatio() {
+  void returnsNaNWithoutReferenceDataAndRejectsUnequalLengths() {
     List<long[]> some = List.of(new long[] {1, 2}, new long[] {3});
     List<long[]> none = List.of(new long[0], new long[0]);
 
@@ -76,7 +78,9 @@ class PairedRatioTest {
     return (double) held / RUNS;
   }
 
-  /** How many times longer everything takes in each second. */
+  /**
+   * Returns a random slowdown factor for each second.
+   */
   private static double[] disturbances(Random random) {
     return random.doubles(SECONDS).map(any -> Math.exp(2 * any)).toArray();
   }

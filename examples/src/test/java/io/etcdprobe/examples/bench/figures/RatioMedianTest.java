@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 class RatioMedianTest {
 
   @Test
-  void theMedianIsTheMiddleOrTheMeanOfTheMiddleTwo() {
+  void medianIsMiddleValueOrMeanOfMiddleTwo() {
     assertThat(RatioMedian.median(9, 1, 2)).isEqualTo(2);
     assertThat(RatioMedian.median(4, 1, 2, 100)).isEqualTo(3);
     assertThat(RatioMedian.median()).isNaN();
   }
 
   @Test
-  void aRatioToNothingIsNoNumberAndLeftOutOfTheMedian() {
+  void undefinedRatioIsNaNAndIgnoredByMedian() {
     assertThat(RatioMedian.of(1, 0)).isNaN();
     assertThat(RatioMedian.of(Double.NaN, 1)).isNaN();
     assertThat(RatioMedian.median(Double.NaN, 3)).isEqualTo(3);
   }
 
   @Property
-  void halfOfTheValuesLieOnEitherSideOfTheMedian(
+  void halfOfValuesAreOnEachSideOfMedian(
       @ForAll @Size(min = 1, max = 40) double @DoubleRange(min = 0, max = 1e9) [] values) {
     double median = RatioMedian.median(values);
 
@@ -42,7 +42,7 @@ class RatioMedianTest {
   }
 
   @Test
-  void theIntervalOfTheMedianLeavesOutWhatTablesOfTheSignTestSay() {
+  void medianIntervalMatchesSignTestTables() {
     assertThat(RatioMedian.intervalOfMedian(1, 2, 3, 4, 5)).containsOnly(Double.NaN);
     assertThat(RatioMedian.intervalOfMedian(6, 1, 2, 3, 4, 5)).containsExactly(1, 6);
     assertThat(RatioMedian.intervalOfMedian(upTo(9))).containsExactly(2, 8);
@@ -52,7 +52,7 @@ class RatioMedianTest {
   }
 
   @Property(tries = 50)
-  void theIntervalHoldsTheTrueMedianNineteenTimesOutOfTwenty(@ForAll long seed) {
+  void intervalContainsTrueMedianInMostRuns(@ForAll long seed) {
     Random random = new Random(seed);
     int held = 0;
     for (int i = 0; i < 200; i++) {
@@ -68,7 +68,7 @@ class RatioMedianTest {
   }
 
   @Test
-  void theMedianOfRatiosIsNotMovedByOneDisturbedRoundWhilePooledSamplesAre() {
+  void oneNoisyRoundAffectsPooledRatioButNotMedian() {
     RatioTable table = new RatioTable("title", "etcd", LatencyFigure.MEAN);
     table.add(1, "probe", of(100_000), of(100_000));
     table.add(2, "probe", of(100_000), of(100_000));
@@ -79,7 +79,7 @@ class RatioMedianTest {
   }
 
   @Test
-  void aComparisonNobodyMadeHasNoMedian() {
+  void medianOfUnknownProgramIsNaN() {
     assertThat(new RatioTable("title", "etcd", LatencyFigure.P50).medians("fio")[0]).isNaN();
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class OtherToolsTest {
 
   @Test
-  void readsFiosFiguresBehindItsRemarks() throws IOException {
+  void parsesFioJsonAfterLeadingMessages() throws IOException {
     String said =
         """
         fio: a remark
@@ -27,13 +27,13 @@ class OtherToolsTest {
   }
 
   @Test
-  void refusesFiosOutputWithoutSyncs() {
+  void rejectsFioOutputWithoutSyncs() {
     assertThatThrownBy(() -> FioRecipe.parse("fio: no space")).isInstanceOf(IOException.class);
     assertThatThrownBy(() -> FioRecipe.parse("{\"jobs\":[]}")).isInstanceOf(IOException.class);
   }
 
   @Test
-  void readsTheCLoopsLatencies() throws IOException {
+  void parsesLatenciesOfCLoop() throws IOException {
     ProbeResult result =
         CFsyncLoop.parse(new BufferedReader(new StringReader("elapsed 1000\n1 20 30\n3 40 50\n")));
 
@@ -42,7 +42,7 @@ class OtherToolsTest {
   }
 
   @Test
-  void refusesWhatTheCLoopDoesNotPrint() {
+  void rejectsMalformedCLoopOutput() {
     for (String said : List.of("", "fsync_loop: no", "elapsed x", "elapsed 1\n1 2\n")) {
       assertThatThrownBy(() -> CFsyncLoop.parse(new BufferedReader(new StringReader(said))))
           .isInstanceOf(IOException.class);
@@ -50,7 +50,7 @@ class OtherToolsTest {
   }
 
   @Test
-  void aResultSurvivesItsWayBetweenProcesses() throws IOException {
+  void probeResultSurvivesEncodingAndDecoding() throws IOException {
     ProbeResult result =
         CFsyncLoop.parse(new BufferedReader(new StringReader("elapsed 1000\n1 20 30\n")));
 
@@ -58,7 +58,7 @@ class OtherToolsTest {
   }
 
   @Test
-  void aFailedProbeIsToldByItsOwnWords() {
+  void reportsErrorMessageOfFailedProbe() {
     assertThatThrownBy(() -> ProbeResult.decode(List.of("/d has no space left")))
         .hasMessageContaining("/d has no space left");
   }

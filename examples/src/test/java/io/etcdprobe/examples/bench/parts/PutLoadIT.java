@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class PutLoadIT {
 
   @Test
-  void shouldPutAtARealMember() throws Exception {
+  void sendsPutsToRealMember() throws Exception {
     String url = EtcdCluster.shared(EtcdBuild.onPath()).url(0);
     try (PutLoad puts = new PutLoad(url, 512)) {
       assertThat(puts.run(50, 1)).isEqualTo(50);

@@ -17,20 +17,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged sidecar, with the options that its launcher gives the JVM, beside real members. */
+/**
+ * Tests the packaged sidecar against real members, with the JVM options that its launcher sets.
+ */
 class SidecarProcessIT {
 
   private static final Duration WATCHED = Duration.ofSeconds(8);
 
   /**
-   * Descriptors that are open only for a moment: a scrape's connection, the files of one reading of
-   * the machine.
+   * The allowance for file descriptors that are open only briefly, such as a scrape connection or the files read for one host sample.
    */
   private static final int PASSING = 8;
 
   @Test
   @Timeout(value = 90, unit = TimeUnit.SECONDS)
-  void shouldAskEveryMemberOverConnectionsThatItKeeps(@TempDir Path directory) throws Exception {
+  void pollsEveryMemberWithoutLeakingConnections(@TempDir Path directory) throws Exception {
     Require.programs("etcd");
     String program = Tool.distribution().resolve("bin/etcd-probe").toString();
     try (Cleanup cleanup = new Cleanup("sidecar")) {
@@ -48,7 +49,7 @@ class SidecarProcessIT {
         answered += sidecar.answered(3) ? 1 : 0;
         Thread.sleep(250);
       }
-      // A busy disk may hold up some reads, but not half of them.
+      // A busy disk may delay some reads, but not half of them.
       assertThat(answered).isGreaterThan(looks / 2);
       assertThat(descriptors(sidecar.pid())).isLessThanOrEqualTo(open + PASSING);
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SwitchLineTest {
 
   @Test
-  void shouldReadASwitch() {
+  void parsesContextSwitch() {
     assertThat(
             SwitchLine.parse(
                 "          <idle>-0       [001] d..2.  4094.805711: sched_switch:"
@@ -24,7 +24,7 @@ class SwitchLineTest {
   }
 
   @Test
-  void shouldNotBeMisledByAName() {
+  void isNotMisledByThreadNameThatLooksLikeFields() {
     assertThat(
             SwitchLine.parse(
                 "   a-1 [000] b-77     [001] d..2.  1.000001: sched_switch:"
@@ -41,12 +41,12 @@ class SwitchLineTest {
         "   etcd-12 [000] ..... 1.000001: sys_fdatasync(fd: 6)",
         "   etcd-12 [000] ..... 1.000001: sched_switch: prev_comm=a prev_pid=1"
       })
-  void shouldPassOverWhatIsNoSwitch(String line) {
+  void ignoresLinesThatAreNotContextSwitches(String line) {
     assertThat(SwitchLine.parse(line)).isNull();
   }
 
   @Property
-  void shouldBearAnythingInItsPlaces(
+  void neverThrowsOnArbitraryNamesAndNumbers(
       @ForAll String name, @ForAll @NumericChars @StringLength(max = 20) String number) {
     assertThatCode(() ->
             SwitchLine.parse(

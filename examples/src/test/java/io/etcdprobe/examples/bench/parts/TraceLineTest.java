@@ -71,31 +71,31 @@ class TraceLineTest {
         "fio-9787 [001] ..... 4094.805711: sys_fdatasync -> 0xfffffffffffffffff",
         "fio-9787 [001] ..... 4094.805711: sys_fdatasync -> abc",
       })
-  void passesOverWhatIsNoSystemCall(String line) {
+  void ignoresLinesThatAreNotSystemCalls(String line) {
     assertThat(TraceLine.parse(line)).isNull();
   }
 
   @Test
-  void tellsALineThatReportsLostEvents() {
+  void detectsLineThatReportsLostEvents() {
     assertThat(TraceLine.reportsLoss("CPU:1 [LOST 12 EVENTS]")).isTrue();
     assertThat(TraceLine.reportsLoss("[LOST 12-5 [001] ..... 1.000000: sys_fdatasync(fd: 6)"))
         .isFalse();
   }
 
   @Test
-  void tellsThatOldEventsWereWrittenOver() {
+  void detectsThatOldEventsWereOverwritten() {
     assertThat(TraceLine.reportsLoss("# entries-in-buffer/entries-written: 310629/766471   #P:8"))
         .isTrue();
     assertThat(TraceLine.reportsLoss("# entries-in-buffer/entries-written: 9/9   #P:8")).isFalse();
   }
 
   @Property
-  void takesAnyText(@ForAll String line) {
+  void neverThrowsOnArbitraryText(@ForAll String line) {
     assertThatCode(() -> TraceLine.parse(line)).doesNotThrowAnyException();
   }
 
   @Property(tries = 200)
-  void takesAnyTextWhereAnArgumentShouldBe(@ForAll String arguments) {
+  void neverThrowsOnArbitraryArguments(@ForAll String arguments) {
     String line = "a-1 [000] ..... 1.000000: sys_write(" + arguments + ")";
 
     assertThatCode(() -> TraceLine.parse(line)).doesNotThrowAnyException();

@@ -15,7 +15,7 @@ class LayoutTest {
 
   @ParameterizedTest
   @EnumSource(Layout.class)
-  void tellsTheWatchdogOfAMemberOnlyWhereItListens(Layout layout) {
+  void givesWatchdogOnlyEndpointsThatMembersListenOn(Layout layout) {
     for (int index = 1; index <= 3; index++) {
       Addresses addresses = layout.addresses(index, PORTS);
 
@@ -28,7 +28,7 @@ class LayoutTest {
   }
 
   @Test
-  void leavesAMemberThatIsNotReachedOutOfWhatItTells() {
+  void givesWatchdogNoEndpointForUnreachableMember() {
     assertThat(Layout.UNREACHABLE_FROM_HERE.addresses(2, PORTS).endpoint()).isEmpty();
     assertThat(Layout.UNREACHABLE_FROM_HERE.addresses(2, PORTS).advertiseClient())
         .doesNotContainAnyElementsOf(
@@ -36,7 +36,7 @@ class LayoutTest {
   }
 
   @Test
-  void givesTheMembersEndpointsOfSeveralKindsWhereTheyHaveSeveralUrls() {
+  void usesDifferentEndpointPerMemberWhenMembersHaveSeveralUrls() {
     Set<String> hosts = new HashSet<>();
     for (int index = 1; index <= 3; index++) {
       hosts.add(Layout.SEVERAL_CLIENT_URLS.addresses(index, PORTS).endpoint());
@@ -46,7 +46,7 @@ class LayoutTest {
   }
 
   @Test
-  void servesHttpApartFromGrpcAsK3sDoes() {
+  void servesHttpAndGrpcOnSeparatePortsLikeK3s() {
     Addresses addresses = Layout.K3S.addresses(1, PORTS);
 
     assertThat(addresses.pages()).isEqualTo("https://127.0.0.1:2");
@@ -58,7 +58,7 @@ class LayoutTest {
   }
 
   @Test
-  void fillsAWatchdogsCommand() {
+  void replacesPlaceholdersInWatchdogCommand() {
     WatchdogAccess access =
         new WatchdogAccess(
             List.of("http://[::1]:1", "http://[::1]:2"), List.of("--cacert", "/a b/ca.crt"));

@@ -15,7 +15,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void knowsNobodyBeforeAnElection() {
+  void reportsNoLeaderBeforeFirstElection() {
     say("m1", 1, false);
 
     assertThat(history.leader()).isEmpty();
@@ -23,7 +23,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void seesTheLeaderOfALaterTerm() {
+  void recordsLeaderChangeWhenNewLeaderHasHigherTerm() {
     say("m1", 2, true);
     say("m2", 2, false);
     say("m3", 3, true);
@@ -35,7 +35,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void datesALossToWhenMostMembersLeftTheTerm() {
+  void recordsLeaderLossWhenMajorityMovesToHigherTerm() {
     say("m1", 2, true);
     say("m2", 3, false);
     assertThat(history.leader()).hasValue("m1");
@@ -48,7 +48,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void datesALossToWhenTheLeaderSteppedDown() {
+  void recordsLeaderLossWhenLeaderStepsDown() {
     say("m1", 2, true);
     say("m1", 2, false);
     assertThat(history.leader()).isEmpty();
@@ -58,7 +58,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void isNotMovedByOneMemberThatIsCutOffInALaterTerm() {
+  void ignoresHigherTermOfOnePartitionedMember() {
     say("m1", 2, true);
     for (int term = 3; term < 20; term++) {
       say("m3", term, false);
@@ -70,7 +70,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void isNotMovedByAFormerLeaderThatIsCutOff() {
+  void ignoresPartitionedFormerLeader() {
     say("m1", 2, true);
     say("m2", 3, true);
     say("m1", 2, true);
@@ -80,7 +80,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void doesNotCountASilentMembersLastWord() {
+  void ignoresLastStatusOfUnresponsiveMember() {
     say("m1", 2, true);
     say("m2", 3, false);
     history.silent("m2");
@@ -90,7 +90,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void readsARaftStatusAsEtcdWritesIt() {
+  void parsesRaftStatusFromDebugVars() {
     RaftStatus status =
         RaftStatus.parse(
             """
@@ -104,7 +104,7 @@ class LeaderHistoryTest {
   }
 
   @Test
-  void refusesVariablesWithoutARaftStatus() {
+  void rejectsDebugVarsWithoutRaftStatus() {
     assertThatThrownBy(() -> RaftStatus.parse("{}")).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> RaftStatus.parse("<html>"))
         .isInstanceOf(IllegalArgumentException.class);

@@ -11,19 +11,19 @@ class LinkTest {
   private static final long MILLI = 1_000_000;
 
   @Test
-  void isNotLateWhereNothingIsSet() {
+  void addsNoDelayOnCleanLink() {
     assertThat(Link.CLEAN.latenessNanos(() -> 0)).isZero();
   }
 
   @Test
-  void isLateByItsDelayAndAPartOfItsJitter() {
+  void addsFixedDelayPlusRandomJitter() {
     Link link = new Link(100 * MILLI, 20 * MILLI, 0, false);
 
     assertThat(link.latenessNanos(() -> 0.5)).isEqualTo(110 * MILLI);
   }
 
   @Test
-  void waitsTwiceAsLongForEachLossMore() {
+  void doublesRetransmissionTimeoutAfterEachLoss() {
     double[] dice = {0.05, 0.05, 0.9};
     int[] thrown = {0};
     Link link = new Link(0, 0, 0.1, false);
@@ -32,21 +32,21 @@ class LinkTest {
   }
 
   @Test
-  void givesUpDoublingAtSomeTimeIfEverythingIsLost() {
+  void limitsRetransmissionsWhenAllChunksAreLost() {
     Link link = new Link(0, 0, 1, false);
 
     assertThat(link.latenessNanos(() -> 0)).isEqualTo(200 * 63 * MILLI);
   }
 
   @Test
-  void addsUpWhatBothEndsSuffer() {
+  void combinesDelayAndLossOfTwoLinks() {
     Link both = new Link(1, 2, 0.5, false).and(new Link(3, 4, 0.5, true));
 
     assertThat(both).isEqualTo(new Link(4, 6, 0.75, true));
   }
 
   @Test
-  void countsForEachLinkOfAMemberAndForNoOther() {
+  void appliesFaultOnlyToLinksOfAffectedMember() {
     Links links = new Links();
     Link slow = new Link(5, 0, 0, false);
     links.set("m1", slow);
@@ -58,7 +58,7 @@ class LinkTest {
   }
 
   @Test
-  void findsASocketsInodeByItsLocalPort() {
+  void findsSocketInodeByLocalPort() {
     Stream<String> table =
         Stream.of(
             "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid",
@@ -71,7 +71,7 @@ class LinkTest {
   }
 
   @Test
-  void readsADelayedCallAsStraceTellsIt() {
+  void parsesDelayedCallFromStraceOutput() {
     assertThat(Strace.parse("5195  1795475976.212226 fdatasync(11)   = 0 (DELAYED) <0.000578>"))
         .get()
         .extracting(Strace.Delayed::epochNanos)

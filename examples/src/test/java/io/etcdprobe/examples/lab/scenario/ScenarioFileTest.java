@@ -40,7 +40,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void readsEveryScenarioThatComesWithTheLab() throws IOException {
+  void readsAllBundledScenarios() throws IOException {
     List<Scenario> scenarios = ScenarioFile.readAll(SCENARIOS);
 
     assertThat(scenarios).hasSizeGreaterThan(35);
@@ -49,7 +49,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void readsAStepWithItsFaultsParameters() throws IOException {
+  void parsesStepWithFaultParameters() throws IOException {
     Scenario scenario =
         parse(
             "{\"at\": 20, \"until\": 40.5, \"fault\": \"disk-iops\", \"member\": \"leader\","
@@ -64,7 +64,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void takesWhatIsLeftOutForNothing() throws IOException {
+  void defaultsOmittedListsToEmpty() throws IOException {
     Scenario scenario =
         ScenarioFile.parse(
             "{\"name\":\"n\",\"description\":\"d\",\"healthy\":true,\"load\":\"none\","
@@ -91,7 +91,7 @@ public class ScenarioFileTest {
         "{\"at\": 1, \"fault\": \"disk-iops\", \"iops\": 1, \"depth\": 2} | depth",
         "{\"at\": 1, \"fault\": \"pause\", \"member\": \"m5\"} | m5",
       })
-  void refusesAStepThatCannotBeMade(String step, String complaint) {
+  void rejectsInvalidStep(String step, String complaint) {
     assertThatThrownBy(() -> parse(step, "")).hasMessageContaining(complaint);
   }
 
@@ -106,12 +106,12 @@ public class ScenarioFileTest {
             + " false}",
         "{\"member\": \"leader\", \"causes\": [\"quota\"], \"from\": 1, \"to\": 2}",
       })
-  void refusesATruthThatCannotBeFound(String truth) {
+  void rejectsInvalidExpectedFinding(String truth) {
     assertThatThrownBy(() -> parse("", truth)).isInstanceOf(IOException.class);
   }
 
   @Test
-  void takesAFindingOfInfoForWhatAHealthyScenarioMayAskFor() throws IOException {
+  void allowsRequiredInfoFindingInHealthyScenario() throws IOException {
     Scenario scenario =
         ScenarioFile.parse(
             SCENARIO.formatted(
@@ -122,7 +122,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void readsHowTheMembersAreLaidOut() throws IOException {
+  void parsesLayoutAndDatabaseSize() throws IOException {
     Scenario scenario =
         ScenarioFile.parse(
             SCENARIO
@@ -140,7 +140,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void refusesAHealthyScenarioInWhichSomethingMustBeFound() {
+  void rejectsHealthyFlagThatContradictsExpectedFindings() {
     assertThatThrownBy(() -> ScenarioFile.parse(SCENARIO.formatted(true, "", TRUTH)))
         .hasMessageContaining("healthy");
     assertThatThrownBy(() -> ScenarioFile.parse(SCENARIO.formatted(false, "", "")))
@@ -148,7 +148,7 @@ public class ScenarioFileTest {
   }
 
   @Test
-  void refusesAFileWithAScenarioOfAnotherName(@TempDir Path directory) throws IOException {
+  void rejectsFileNameThatDiffersFromScenarioName(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("other.json");
     Files.writeString(file, SCENARIO.formatted(true, "", ""));
 

@@ -36,7 +36,7 @@ class ScenarioTimelineTest {
   }
 
   @Test
-  void takesTheMomentsWhenTheFaultReallyBeganAndEnded() {
+  void usesActualStartAndEndTimesOfFault() {
     Step step = new Step(20, 40.0, Target.LEADER, new Fault.Pause());
 
     Expectation expected = expectation(20, 40, happened(step, 20.4, 41));
@@ -48,7 +48,7 @@ class ScenarioTimelineTest {
   }
 
   @Test
-  void takesTheEndOfAFaultThatIsOverByItself() {
+  void usesActualEndTimeOfInstantFault() {
     Step first = new Step(20, null, Target.LEADER, new Fault.SyncStall(300));
     Step second = new Step(30, null, Target.LEADER, new Fault.SyncStall(300));
 
@@ -60,7 +60,7 @@ class ScenarioTimelineTest {
   }
 
   @Test
-  void takesThePlanWhereNoFaultBeginsOrEnds() {
+  void usesPlannedTimesWhenNoFaultStartsOrEndsAtThem() {
     Step step = new Step(10, 60.0, Target.LEADER, new Fault.Pause());
 
     Expectation expected = expectation(20, 40, happened(step, 10.3, 61));
@@ -70,7 +70,7 @@ class ScenarioTimelineTest {
   }
 
   @Test
-  void namesNobodyForARoleThatWasNeverGiven() {
+  void usesPlaceholderNameForUnassignedRole() {
     ScenarioTimeline timeline = new ScenarioTimeline(0, List.of(), Map.of());
 
     assertThat(

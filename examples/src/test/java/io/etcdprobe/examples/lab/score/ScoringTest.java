@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A play of 100 s; the leader m1's disk is slow from 20 to 60 s; ten seconds of grace. */
+/**
+ * Tests scoring with a 100s scenario run and a 10s grace period. In most tests, the disk of the leader m1 is slow from 20s to 60s.
+ */
 class ScoringTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -56,7 +58,7 @@ class ScoringTest {
   }
 
   @Test
-  void findsAFaultAtTheFirstWarningOfItsMemberAndCause() {
+  void detectsFaultAtFirstWarningWithMatchingMemberAndCause() {
     expectSlowDisk();
     say(21);
     say(22, "m1 disk-slow INFO");
@@ -72,7 +74,7 @@ class ScoringTest {
   }
 
   @Test
-  void findsAFaultByAnotherAcceptedCauseButNotExactly() {
+  void countsAlternativeCauseAsDetectedButNotExact() {
     expectSlowDisk();
     say(25, "m1 disk-stall");
 
@@ -81,7 +83,7 @@ class ScoringTest {
   }
 
   @Test
-  void findsWhatIsExpectedAsInfoAndBlamesAWarningMeanwhile() {
+  void detectsExpectedInfoFindingAndCountsConcurrentWarningAsFalse() {
     expected.add(
         new Expectation("m1", List.of(Cause.DEFRAGMENTATION), Severity.INFO, true, at(20), at(25)));
     say(22, "m1 defragmentation INFO");
@@ -94,7 +96,7 @@ class ScoringTest {
   }
 
   @Test
-  void missesAFaultThatNobodyNames() {
+  void countsFaultAsMissedWhenReportedOnlyAsInfo() {
     expectSlowDisk();
     say(25, "m1 disk-slow INFO");
 
@@ -103,7 +105,7 @@ class ScoringTest {
   }
 
   @Test
-  void missesAFaultThatIsNamedOnlyAfterItsGrace() {
+  void countsFaultAsMissedWhenReportedAfterGracePeriod() {
     expectSlowDisk();
     say(70.5, "m1 disk-slow");
 
@@ -112,7 +114,7 @@ class ScoringTest {
   }
 
   @Test
-  void acceptsAFindingToTheEndOfTheGrace() {
+  void acceptsFindingAtEndOfGracePeriod() {
     expectSlowDisk();
     say(70, "m1 disk-slow");
 
@@ -122,7 +124,7 @@ class ScoringTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"m2 disk-slow", "m1 network-slow", "cluster overload", "m1 gremlins"})
-  void countsAnotherMemberOrCauseAsAWrongBlame(String finding) {
+  void countsFindingWithOtherMemberOrCauseAsWrong(String finding) {
     expectSlowDisk();
     say(30, "m1 disk-slow", finding);
     say(31, "m1 disk-slow", finding);
@@ -133,7 +135,7 @@ class ScoringTest {
   }
 
   @Test
-  void countsAFindingBeforeTheFaultAsFalse() {
+  void countsFindingBeforeFaultAsFalseAlarm() {
     expectSlowDisk();
     say(19.9, "m1 disk-slow");
     say(20, "m1 disk-slow");
@@ -143,7 +145,7 @@ class ScoringTest {
   }
 
   @Test
-  void acceptsAConsequenceThatMayBeSaidAndDoesNotAskForIt() {
+  void acceptsOptionalFindingWithoutRequiringIt() {
     expectSlowDisk();
     expect("cluster", 20, 60, false, Cause.LEADER_FLAPPING);
     say(30, "cluster leader-flapping");
@@ -153,7 +155,7 @@ class ScoringTest {
   }
 
   @Test
-  void acceptsWhoeverIsNamedWhereThatDoesNotMatter() {
+  void acceptsAnyMemberWhenExpectationNamesNone() {
     expect(null, 20, 60, true, Cause.ALARM);
     say(30, "m3 alarm");
     say(31, "cluster alarm");
@@ -163,7 +165,7 @@ class ScoringTest {
   }
 
   @Test
-  void countsAFindingThatComesBackSoonOnce() {
+  void countsFindingOnceIfItReappearsWithinTenSeconds() {
     say(10, "m1 quota");
     say(11);
     say(20, "m1 quota");
@@ -173,14 +175,14 @@ class ScoringTest {
   }
 
   @Test
-  void countsTheSameFindingTwiceInALineOnce() {
+  void countsDuplicateFindingInOneReportOnce() {
     say(10, "m1 quota", "m1 quota CRITICAL");
 
     assertThat(score().falsely()).hasSize(1);
   }
 
   @Test
-  void passesOverInformationInAHealthyCluster() {
+  void ignoresInfoFindingsInHealthyCluster() {
     say(10, "m1 fragmentation INFO");
 
     assertThat(score().falsely()).isEmpty();
@@ -188,7 +190,7 @@ class ScoringTest {
   }
 
   @Test
-  void countsAsQuietWhatIsOutsideOfEveryTruthAndItsGrace() {
+  void countsTimeOutsideExpectationsAndGracePeriodsAsQuiet() {
     expectSlowDisk();
     expect("m2", 50, 80, false, Cause.QUOTA);
     expect("m3", 55, 58, true, Cause.QUOTA);
@@ -197,7 +199,7 @@ class ScoringTest {
   }
 
   @Test
-  void passesOverWhatWasSaidBeforeAndAfterThePlay() {
+  void ignoresReportsBeforeAndAfterRun() {
     say(-1, "m1 quota");
     say(101, "m1 quota");
 
@@ -206,7 +208,7 @@ class ScoringTest {
   }
 
   @Test
-  void measuresTheLeadBeforeTheFirstLeaderChange() {
+  void measuresLeadTimeFromFindingToFirstLeaderChange() {
     expectSlowDisk();
     say(25, "m1 disk-stall");
     changes.add(new LeaderChange(at(-1), at(-1), null, "m1", 2));
@@ -218,7 +220,7 @@ class ScoringTest {
   }
 
   @Test
-  void measuresANegativeLeadIfTheLeaderWasLostFirst() {
+  void reportsNegativeLeadTimeWhenLeaderChangesBeforeFinding() {
     expectSlowDisk();
     changes.add(new LeaderChange(at(22), at(23), "m1", "m2", 3));
     say(25, "m1 disk-stall");
@@ -227,7 +229,7 @@ class ScoringTest {
   }
 
   @Test
-  void measuresNoLeadWithoutALeaderChangeOrAFinding() {
+  void reportsNoLeadTimeWithoutLeaderChangeOrFinding() {
     expectSlowDisk();
     say(25, "m1 disk-stall");
     assertThat(score().leadSeconds()).isEmpty();
@@ -238,7 +240,7 @@ class ScoringTest {
   }
 
   @Property(tries = 50)
-  void scoresTheSameWhereverTheClockBegins(@ForAll long start) {
+  void givesSameScoreForAnyClockOrigin(@ForAll long start) {
     origin = start;
     heard.clear();
     changes.clear();

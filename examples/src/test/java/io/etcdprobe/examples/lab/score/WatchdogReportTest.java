@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WatchdogReportTest {
 
   @Test
-  void readsWhatTheScoreNeedsAndPassesOverTheRest() {
+  void parsesScoredFieldsAndIgnoresOthers() {
     WatchdogReport said =
         WatchdogReport.parse(
             """
@@ -29,7 +29,7 @@ class WatchdogReportTest {
   }
 
   @Test
-  void keepsACauseThatNobodyKnows() {
+  void keepsFindingWithUnknownCause() {
     WatchdogReport said =
         WatchdogReport.parse(
             "{\"status\":\"ok\",\"findings\":[{\"member\":\"m9\",\"cause\":\"gremlins\","
@@ -59,13 +59,13 @@ class WatchdogReportTest {
         "{\"status\":\"ok\",\"findings\":[{\"member\":\"m1\",\"cause\":\"quota\","
             + "\"severity\":\"WARNING\"}]}",
       })
-  void refusesALineThatIsNoJudgement(String line) {
+  void rejectsLineThatIsNotAValidReport(String line) {
     assertThatThrownBy(() -> WatchdogReport.parse(line))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void refusesALineOfBracketsWithoutFallingOver() {
+  void rejectsDeeplyNestedJsonWithoutStackOverflow() {
     assertThatThrownBy(() -> WatchdogReport.parse("[".repeat(1_000_000)))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -23,19 +23,19 @@ class ControlPlanePageTest {
       """;
 
   @Test
-  void writesTheImpactAsItWasRead() {
+  void roundTripsImpactLines() {
     assertThat(ImpactLines.text(Objects.requireNonNull(GroundTruth.parse(IMPACT).impact()), 0))
         .isEqualTo(IMPACT);
   }
 
   @Test
-  void refusesAnIncompleteImpact() {
+  void rejectsImpactWithMissingLine() {
     assertThatThrownBy(() -> GroundTruth.parse(IMPACT.replaceFirst("felt reads.*", "")))
         .hasMessageContaining("felt reads");
   }
 
   @Test
-  void showsALateFindingAsMissed() {
+  void showsLateFindingAsMissed() {
     GroundTruth truth = GroundTruth.parse("must 10 25 m1 critical disk-stall\n" + IMPACT);
     WatchdogReport report =
         new WatchdogReport(

@@ -30,7 +30,9 @@ class CorpusTest {
   private static final Path TRACES = Path.of("lab/traces");
   private static final String REWRITE = "if the change is right, run examples/lab/replay --rewrite";
 
-  /** Most texts fit two lines of 60 columns. One with several qualifiers may take a third. */
+  /**
+   * Most finding texts fit on two lines of 60 columns. A text with several qualifiers may need a third line.
+   */
   private static final int LONGEST_TEXT = 170;
 
   private static final Pattern JARGON =
@@ -80,10 +82,12 @@ class CorpusTest {
         });
   }
 
-  /** A slow disk completes few fsyncs, so a p99 over minutes would still look healthy. */
+  /**
+   * A slow disk completes few fsyncs, so a p99 measured over several minutes would still look healthy.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"slow-leader-disk-1000ms", "leader-stall-1500ms", "disk-hangs-follower"})
-  void aMembersFsyncTimeAgreesWithItsOnlyDiskFinding(String scenario) throws IOException {
+  void reportsAtMostOneDiskFindingPerMemberWithConsistentFsyncLatency(String scenario) throws IOException {
     int checked = 0;
     try (Replay replay = new Replay(TRACES.resolve(scenario + ".3.5.30.1.trace.xz"))) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
@@ -109,13 +113,13 @@ class CorpusTest {
   }
 
   @Test
-  void protectionMovesOnlyFromAFaultyLeaderToAHealthyMember() {
+  void protectionTransfersLeadershipOnlyFromFaultyToHealthyMember() {
     assertThat(outcomes)
         .allSatisfy(outcome -> assertThat(outcome.wrongMoves()).as(outcome.name()).isEmpty());
   }
 
   @Test
-  void protectionMovesEverySlowLeaderOfAControlPlane() {
+  void protectionTransfersLeadershipInEveryKubernetesSlowLeaderTrace() {
     assertThat(outcomes)
         .filteredOn(outcome -> outcome.name().startsWith("kubernetes-slow-leader-"))
         .isNotEmpty()
@@ -123,14 +127,14 @@ class CorpusTest {
   }
 
   @Test
-  void theScoreboardIsCurrent() {
+  void scoreboardIsUpToDate() {
     assertThat(TRACES.resolveSibling("scoreboard.md"))
         .as(REWRITE)
         .hasContent(Corpus.scoreboard(outcomes));
   }
 
   @Test
-  void theControlPlanePageIsCurrent() {
+  void controlPlanePageIsUpToDate() {
     assertThat(TRACES.resolveSibling("control-plane.md"))
         .as(REWRITE)
         .hasContent(ControlPlanePage.of(outcomes));
@@ -145,7 +149,7 @@ class CorpusTest {
   }
 
   @Test
-  void everyThresholdHasBeenHalvedAndDoubled() throws IOException {
+  void documentsSensitivityOfEveryThreshold() throws IOException {
     String source = Files.readString(Path.of("..").resolve(Sensitivity.THRESHOLDS));
     List<String> rows =
         Sensitivity.THRESHOLD.matcher(source).results().map(Sensitivity::rowStart).toList();

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TraceCaseTest {
 
-  /** A follower is stopped for five seconds. */
+  /**
+   * A trace in which a follower is paused for five seconds.
+   */
   private static final Path PAUSE = Path.of("lab/traces/pause-follower-5s.3.5.30.1.trace.xz");
 
   @TempDir Path directory;
@@ -22,12 +24,12 @@ class TraceCaseTest {
   }
 
   @Test
-  void aTraceWithoutGroundTruthCountsAsHealthy() throws IOException {
+  void assumesHealthyClusterWhenTraceHasNoGroundTruth() throws IOException {
     assertThat(copy().replay().mistakes()).containsExactly("FALSE m2 cpu-starved");
   }
 
   @Test
-  void rewritingKeepsTheGroundTruthAndShowsAMiss() throws IOException {
+  void rewriteKeepsGroundTruthAndListsMissedFault() throws IOException {
     TraceCase trace = copy();
     String truth =
         "# A comment.\nmust 30 40 m1 warning disk-slow\nmay 0 99 * warning cpu-starved\n";
@@ -44,7 +46,7 @@ class TraceCaseTest {
   }
 
   @Test
-  void quotesAMalformedLine() throws IOException {
+  void quotesMalformedLineInErrorMessage() throws IOException {
     TraceCase trace = copy();
     Files.writeString(trace.textFile(), "must 1 2 m1 warning disk-sloww\n");
 

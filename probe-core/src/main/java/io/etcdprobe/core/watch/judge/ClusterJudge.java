@@ -25,11 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterJudge {
 
-  /** A cause is remembered until its effects have left the window and their findings would end. */
+  /**
+   * How long a cause is remembered. By then its effects have left the window and their findings would have ended.
+   */
   private static final long MEMORY_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS + Thresholds.LINGER_NANOS;
 
-  /** A time without a commit, as one evaluation saw it. */
+  /**
+   * A period without a commit, as seen by one evaluation.
+   */
   private record Stall(long atNanos, long nanos) {}
 
   private final List<Stall> stalls = new ArrayList<>();
@@ -48,7 +52,7 @@ public final class ClusterJudge {
    * @param between runs between two rules, for example to yield the CPU
    */
   public ClusterJudge(long roundNanos, Runnable between) {
-    // A finding outlasts the next two evaluations.
+    // A finding stays open for at least the next two evaluations.
     long linger = Thresholds.LINGER_NANOS + 2 * roundNanos;
     this.tracker = new FindingTracker(linger, Math.max(linger, MEMORY_NANOS));
     this.between = between;
@@ -70,8 +74,7 @@ public final class ClusterJudge {
   }
 
   /**
-   * Leaves out each finding that another one of the same member explains. Findings linger, so one
-   * fault would otherwise show twice for a few seconds whenever its diagnosis changes.
+   * Removes each finding that another finding of the same member explains. Findings stay open for a while, so a fault would otherwise appear twice for a few seconds whenever its diagnosis changes.
    */
   private List<Finding> withoutEffects(List<Finding> open, Facts facts) {
     List<Finding> shown = new ArrayList<>(open);
@@ -92,7 +95,9 @@ public final class ClusterJudge {
                 row -> row.applies(tracker.suspicion(cause), tracker.suspicion(effect), facts));
   }
 
-  /** Until the member list is read, a member is called by its address or its ID. */
+  /**
+   * Drops the findings that are stored under a member's temporary name. Until the member list is read, a member is named after its address or ID.
+   */
   private void forgetProvisionalNames(ClusterWindow window) {
     Map<String, String> before = names;
     names = new HashMap<>();
@@ -160,7 +165,9 @@ public final class ClusterJudge {
                 .map(cause -> new Suppressed(cause, recent, row)));
   }
 
-  /** Returns the suspicions that are not suppressed, escalated by a row or by their impact. */
+  /**
+   * Returns the suspicions that are not suppressed. Raises their severity if a suppression row or their impact on clients requires it.
+   */
   static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
     Set<Suspicion> escalated = new HashSet<>();
     for (Fired effect : fired) {

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds the report on a cluster at one moment: its members, worst first, and its status. */
 public final class ClusterReport {
 
-  /** A few requests also fail in an ordinary election. */
+  /**
+   * The number of failed test requests that indicates a problem. Fewer can fail in a normal election.
+   */
   private static final int FAILURES = 3;
 
   private static final int RECENT = 10;
@@ -38,7 +40,7 @@ public final class ClusterReport {
   /**
    * Returns the report on an evaluation.
    *
-   * @param findings the worst first
+   * @param findings the findings, most severe first
    * @param availability see {@link AvailabilityFacts}; null in a replay
    */
   public static WatchReport of(
@@ -96,7 +98,9 @@ public final class ClusterReport {
         null);
   }
 
-  /** Returns the expiry of each certificate, and of the CA that is due first. */
+  /**
+   * Returns the expiry of each certificate, and of the CA certificate that must be renewed first.
+   */
   private static List<CertificateExpiry> certificates(List<CertificateChain> chains) {
     List<CertificateExpiry> all = new ArrayList<>();
     for (CertificateChain chain : chains) {
@@ -113,7 +117,9 @@ public final class ClusterReport {
     return new CertificateExpiry(member, use, certificate.overdueAt(), certificate.notAfter());
   }
 
-  /** The leader's name, also if only its followers answer. */
+  /**
+   * Returns the leader's name, even if only its followers respond. Returns an empty string if it is unknown.
+   */
   private static String leader(ClusterWindow window, List<MemberInfo> listed) {
     MemberWindow leader = window.leader().orElse(null);
     if (leader != null) {
@@ -127,7 +133,9 @@ public final class ClusterReport {
         .orElse("");
   }
 
-  /** A member may refuse its status but serve reads: the two need different rights. */
+  /**
+   * Returns whether the latest gRPC request of any type succeeded. A member may deny a status request but serve reads, because they need different permissions.
+   */
   private static boolean answersGrpc(MemberWindow member) {
     return Stream.of(
             member.status(),
@@ -162,13 +170,14 @@ public final class ClusterReport {
   }
 
   /**
-   * @param answered whether any member answers at all
-   * @param tested whether test requests succeed. Without that, the absence of findings does not
-   *     mean that all is well
+   * Returns the overall status of the cluster.
+   *
+   * @param answered whether any member responds
+   * @param tested whether test requests succeed. If they don't, having no findings does not prove that the cluster is healthy
    */
   private static WatchStatus status(List<Finding> findings, boolean answered, boolean tested) {
     if (!answered) {
-      // Other findings may be the fault of the probe's network, but a certificate was read.
+      // The probe's own network may have caused other findings, but not an expired certificate.
       boolean expired =
           findings.stream()
               .anyMatch(it ->

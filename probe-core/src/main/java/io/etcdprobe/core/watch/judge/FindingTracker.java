@@ -52,9 +52,10 @@ public final class FindingTracker {
   private final Map<Key, State> ended = new LinkedHashMap<>();
 
   /**
-   * @param lingerNanos how long a finding stays after the last evidence
-   * @param memoryNanos how long after the last evidence it is remembered, at least {@code
-   *     lingerNanos}
+   * Creates a tracker without any findings.
+   *
+   * @param lingerNanos how long a finding stays open after the last evidence
+   * @param memoryNanos how long a finding is remembered after the last evidence, at least {@code lingerNanos}
    */
   public FindingTracker(long lingerNanos, long memoryNanos) {
     this.lingerNanos = lingerNanos;
@@ -62,10 +63,10 @@ public final class FindingTracker {
   }
 
   /**
-   * Takes the present suspicions and returns the findings, worst first.
+   * Records the current suspicions and returns the findings, most severe first.
    *
-   * @param now monotonic
-   * @param wall the same moment for people
+   * @param now the current monotonic time in nanoseconds
+   * @param wall the current wall-clock time
    */
   public List<Finding> update(List<Suspicion> suspicions, long now, Instant wall) {
     for (Suspicion suspicion : suspicions) {
@@ -89,32 +90,39 @@ public final class FindingTracker {
     return Objects.requireNonNull(states.get(new Key(finding.member(), finding.cause()))).suspicion;
   }
 
-  /** Returns when a rule last suspected an open finding, monotonic. */
+  /**
+   * Returns the monotonic time at which a rule last reported the suspicion of an open finding.
+   */
   long suspectedNanos(Finding finding) {
     return Objects.requireNonNull(states.get(new Key(finding.member(), finding.cause()))).seenNanos;
   }
 
-  /** Drops everything about a member, whose suspicions continue under another name. */
+  /**
+   * Drops all state of a member, because its suspicions continue under another name.
+   */
   void forget(String member) {
     states.keySet().removeIf(key -> key.member.equals(member));
     ended.keySet().removeIf(key -> key.member.equals(member));
   }
 
-  /** The findings of the last update, and those that ended but are still remembered. */
+  /**
+   * Returns the open findings, and the ended findings that are still remembered.
+   */
   public List<Finding> lately() {
     List<Finding> lately = reported(ended);
     lately.addAll(reported(states));
     return lately;
   }
 
-  /** The causes of all findings, and of what is suspected and may become one. */
+  /**
+   * Returns the causes of all open findings, and of the suspicions that may become findings.
+   */
   public Set<Cause> causes() {
     return states.keySet().stream().map(Key::cause).collect(Collectors.toSet());
   }
 
   /**
-   * Whether something above {@link Severity#INFO} is suspected that has not lasted long enough to
-   * be a finding.
+   * Returns whether a suspicion above {@link Severity#INFO} has not yet lasted long enough to become a finding.
    */
   public boolean suspects() {
     return states.values().stream()
@@ -122,10 +130,9 @@ public final class FindingTracker {
   }
 
   /**
-   * Whether something is suspected that is no finding yet and would be one by this time if it
-   * lasted.
+   * Returns whether a pending suspicion would become a finding by the given time if it continued.
    *
-   * @param by monotonic
+   * @param by a monotonic time in nanoseconds
    */
   public boolean suspects(long by) {
     return states.values().stream()
@@ -156,7 +163,7 @@ public final class FindingTracker {
     Key key = new Key(suspicion.member(), suspicion.cause());
     State state = states.computeIfAbsent(key, fresh -> new State(now, wall, suspicion));
     state.seenNanos = now;
-    // The worst severity: of two rules with the same suspicion, and of the last few moments.
+    // Keep the highest severity that any rule reported for this suspicion within the linger time.
     if (suspicion.severity().compareTo(state.severity) >= 0
         || now - state.severeNanos > lingerNanos) {
       state.severity = suspicion.severity();

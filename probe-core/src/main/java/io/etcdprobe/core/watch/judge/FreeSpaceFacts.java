@@ -12,7 +12,9 @@ final class FreeSpaceFacts {
 
   private FreeSpaceFacts() {}
 
-  /** Returns null without a current reading of the member's machine. */
+  /**
+   * Returns a member's free space, or null if there is no current reading of its machine.
+   */
   static @Nullable FreeSpace of(@Nullable MemberWindow member, long nowNanos) {
     HostReading host = member == null ? null : Lookback.fresh(member.local().host(), nowNanos);
     if (member == null || host == null) {
@@ -21,7 +23,7 @@ final class FreeSpaceFacts {
     if (host.memberVolumes() != null) {
       return host.memberVolumes().freeSpace();
     }
-    // The probe's directory belongs on the WAL's volume, which may not be the database's.
+    // The probe's directory should be on the WAL volume, which may differ from the database volume.
     Long probed = host.volume().usableBytes();
     return hasWalDir(member) ? new FreeSpace(null, probed) : new FreeSpace(probed, null);
   }

@@ -18,8 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Relates a problem to what etcd's clients feel. The rules find causes and rate the risk. This
- * class raises the severity when the damage is already visible, and describes it.
+ * Determines how a problem affects etcd's clients. The rules find causes and rate the risk. This class raises the severity when clients are already affected, and describes the effect.
  */
 final class Impact {
 
@@ -30,7 +29,9 @@ final class Impact {
   private final Cause cause;
   private final String name;
 
-  /** Null for a problem of the whole cluster, or of a member that is not watched. */
+  /**
+   * The affected member. Null if the problem affects the whole cluster or the member is not watched.
+   */
   private final @Nullable MemberWindow member;
 
   private Impact(String name, Cause cause, Facts facts) {
@@ -45,9 +46,12 @@ final class Impact {
             .orElse(null);
   }
 
-  /** Returns the suspicion, at least as severe as the damage that was observed on its member. */
+  /**
+   * Returns the suspicion, with a higher severity if the impact observed on its member is worse.
+   */
   static Suspicion escalate(Suspicion suspicion, Facts facts) {
-    // A notice is too weak to explain damage, unless it is a defragmentation, which etcd announces.
+    // An INFO suspicion is too weak to explain an impact, except for a defragmentation, which etcd
+    // reports itself.
     if (suspicion.severity() == Severity.INFO && suspicion.cause() != Cause.DEFRAGMENTATION) {
       return suspicion;
     }
@@ -55,7 +59,9 @@ final class Impact {
     return damage.compareTo(suspicion.severity()) > 0 ? suspicion.withSeverity(damage) : suspicion;
   }
 
-  /** Returns the finding with what clients feel now, or will feel if it lasts. */
+  /**
+   * Returns the finding with a description of its current or expected impact on clients.
+   */
   static Finding describe(Finding finding, Facts facts) {
     return finding.withImpact(
         new Impact(finding.member(), finding.cause(), facts).text(finding.severity()));
@@ -66,7 +72,7 @@ final class Impact {
       return Severity.INFO;
     }
     if (cause == Cause.MEMBER_DOWN && hasApiServer()) {
-      // Its API server has no other member to turn to.
+      // The API server on this node cannot fail over to another member.
       return RequestWait.severity(Lookback.failing(member.raft(), cluster.nowNanos()));
     }
     if (!blocksRequests()) {
@@ -75,7 +81,7 @@ final class Impact {
     if (cause != Cause.DEFRAGMENTATION && lostElection()) {
       return Severity.CRITICAL;
     }
-    // While the whole cluster stalls, requests also wait at followers that have done nothing wrong.
+    // While the whole cluster stalls, requests also wait at healthy followers.
     return clusterStalls() && !cluster.leads(member)
         ? Severity.INFO
         : RequestWait.severity(waitNanos());
@@ -171,7 +177,7 @@ final class Impact {
       case CLOCK ->
           "Clients are not affected unless the clock is so far off that certificates or tokens are"
               + " rejected.";
-      // Only explain reports these.
+      // Only the explain command reports these causes.
       case STOPPED,
           OUT_OF_MEMORY,
           DATA_DAMAGED,
@@ -209,7 +215,7 @@ final class Impact {
     if (member != null && facts.of(member).unresponsive()) {
       return "Requests through %s get no response. %s".formatted(via(), deadline());
     }
-    // The median write says nothing about single stalls.
+    // The median write latency does not show individual stalls.
     return (cause == Cause.DISK_STALL
             ? "Requests through " + via() + " wait during each stall."
             : latency())

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Impairments {
 
-  /** Findings after which a member may not keep up. */
+  /**
+   * The causes that can prevent a member from keeping up with the leader.
+   */
   private static final Set<Cause> IMPAIRING =
       EnumSet.of(
           Cause.DISK_SLOW,
@@ -48,10 +50,10 @@ final class Impairments {
   private Impairments() {}
 
   /**
-   * Returns the worst impairment; null if none is known.
+   * Returns a member's worst impairment, or null if none is known.
    *
-   * @param member its readings; null if it is not watched
-   * @param findings the worst first
+   * @param member the member's readings; null if it is not watched
+   * @param findings the findings, most severe first
    */
   static @Nullable Impairment of(
       String id, @Nullable MemberWindow member, ClusterWindow cluster, List<Finding> findings) {
@@ -70,7 +72,9 @@ final class Impairments {
         .orElse(null);
   }
 
-  /** A response can wait for the fdatasync in progress and the next, so half the timeout counts. */
+  /**
+   * Describes a recent fdatasync that took at least half the election timeout, or returns null. The limit is half because a response can wait for both the current fdatasync and the next one.
+   */
   private static @Nullable String slowFsync(MemberWindow member, ClusterWindow cluster) {
     double limit = cluster.timing(member).election().toNanos() / 2e9;
     long now = cluster.nowNanos();
@@ -82,7 +86,9 @@ final class Impairments {
     return slowest >= limit ? "fsync took " + FigureText.seconds(slowest) : null;
   }
 
-  /** The leader's view covers every cause of a delay, and members that the probe cannot reach. */
+  /**
+   * Describes a follower's lag if it endangers the leadership, or returns null. Uses the leader's view, which covers every cause of delay and also members that the probe cannot reach.
+   */
   private static @Nullable String lag(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader == null || leader.id().equals(id)) {
@@ -112,7 +118,9 @@ final class Impairments {
         && later.match().getOrDefault(id, Long.MAX_VALUE) < earlier.commit();
   }
 
-  /** Compares with the fastest member, because a slow leader delays the requests of all. */
+  /**
+   * Describes a member's request latency if it is far above that of the fastest member, or returns null. The comparison is relative because a slow leader delays requests on all members.
+   */
   private static @Nullable String slowRequests(MemberWindow member, ClusterWindow cluster) {
     long own = latency(member, cluster);
     long fastest =
@@ -127,7 +135,9 @@ final class Impairments {
         : null;
   }
 
-  /** Returns the median time of its recent test requests in nanoseconds; 0 if there are none. */
+  /**
+   * Returns the median latency of a member's recent test requests in nanoseconds, or 0 if there are none.
+   */
   private static long latency(MemberWindow member, ClusterWindow cluster) {
     long now = cluster.nowNanos();
     return Math.max(

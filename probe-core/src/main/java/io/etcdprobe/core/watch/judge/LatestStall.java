@@ -23,27 +23,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds when a finding's member was last held up. A finding stays open for longer than its stalls
- * last, so whatever runs on the node in the rest of that time is not their cause.
+ * Finds the latest stall of a finding's member. A finding stays open longer than its stalls last, and processes that run on the node outside the stalls did not cause them.
  */
 final class LatestStall {
-  /** A stall is reported for this long after it has ended. */
+  /**
+   * How long a stall is still reported after it has ended.
+   */
   private static final long REPORTED_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.LINGER_NANOS;
 
   /**
    * A period on the monotonic clock.
    *
-   * @param waitedNanos how long the member waited in it
+   * @param waitedNanos how long the member was blocked during the period
    */
   private record Period(long fromNanos, long toNanos, double waitedNanos) {}
 
   private LatestStall() {}
 
   /**
-   * Returns the finding with its latest stall, if it is about a member's disk or CPU.
+   * Returns the finding with its latest stall added, if the finding is about a member's disk or CPU.
    *
-   * @param suspectedNanos when a rule last suspected it, monotonic
+   * @param suspectedNanos the monotonic time at which a rule last reported the problem
    */
   static Finding add(Finding finding, Facts facts, long suspectedNanos) {
     ClusterWindow cluster = facts.window();
@@ -103,7 +104,9 @@ final class LatestStall {
     }
   }
 
-  /** Adds the stalls of the test writes, and the writes that have not ended yet. */
+  /**
+   * Adds the stalls of the disk probe's test writes, and writes that are still blocked.
+   */
   private static void addHangs(MemberFacts member, ClusterWindow cluster, List<Period> periods) {
     long hanging = WalHang.nanos(member, cluster);
     DiskProbeReport probe = member.member().local().probe();
@@ -121,7 +124,9 @@ final class LatestStall {
     }
   }
 
-  /** Returns the latest run of periods, but not a hiccup that follows a much longer stall. */
+  /**
+   * Merges periods that are close together and returns the latest result, or null if there is none. Skips a brief stall that follows a much longer one.
+   */
   private static @Nullable Period latest(List<Period> periods) {
     List<Period> runs = new ArrayList<>();
     periods.sort(Comparator.comparingLong(Period::fromNanos));

@@ -22,7 +22,9 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the reports on single members. */
+/**
+ * Builds the report on each member.
+ */
 final class MemberReports {
 
   private static final int ENOUGH_FOR_P99 = 100;
@@ -98,7 +100,9 @@ final class MemberReports {
     return value > 0 ? (long) value : 0;
   }
 
-  /** The worst severity of a member's findings: 0 nothing to act on, 1 a warning, 2 critical. */
+  /**
+   * Returns the highest severity of a member's findings as a number: 0 for none or info, 1 for warning, 2 for critical.
+   */
   static int worst(String name, List<Finding> findings) {
     int worst = 0;
     for (Finding finding : findings) {
@@ -129,8 +133,7 @@ final class MemberReports {
   }
 
   /**
-   * Adds the p99 of the latest fdatasyncs. The highest of a few is no p99: if fewer than a hundred
-   * were seen, all since the process started count.
+   * Adds the p99 of the recent fdatasyncs. A p99 needs at least 100 samples, so with fewer it uses all fdatasyncs since the process started.
    */
   private static void fsync(MemberWindow member, Map<String, Long> latencies) {
     MetricsReading last = Lookback.last(member.metrics());
@@ -164,8 +167,7 @@ final class MemberReports {
   }
 
   /**
-   * Removes the endpoint from the text: the report has it already, and equal reasons then have
-   * equal texts.
+   * Adds the error of the latest request, if it failed. The endpoint is removed from the text because the report already has it, and so that equal errors have equal texts.
    */
   private static <T> void error(
       String source, List<ReadResult<T>> outcomes, String endpoint, Map<String, String> troubles) {

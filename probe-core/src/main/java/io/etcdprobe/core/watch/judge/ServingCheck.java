@@ -17,36 +17,36 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines whether a member takes part in the cluster's work.
+ * Determines whether a member is serving, which means that it takes part in the cluster's work.
  *
- * <p>The proof is a linearizable read through the member. It answers only after the leader has
- * confirmed its leadership with a quorum, and after the member has applied all that was committed
- * when the read began (etcd's v3_server.go, linearizableReadLoop). So the member's raft loop runs,
- * and it is not behind. A recent write proves that its disk works. The leader's account of the
- * member's log ({@code match}) can refute that. It also stands in for the read if the probe does
- * not reach the member.
+ * <p>The proof is a linearizable read through the member. The member responds only after the leader has confirmed its leadership with a quorum, and after the member has applied all entries that were committed when the read started (etcd's v3_server.go, linearizableReadLoop). So its Raft loop is running and it is not lagging. A recent write proves that its disk works. The leader's {@code match} index for the member can disprove that. The index also replaces the read if the probe cannot reach the member.
  *
- * <p>The rules count more members as serving ({@code Quorum}): they must raise no false alarm, and
- * this must not give a false yes.
+ * <p>The rules count more members as serving ({@code Quorum}), because they must avoid false alarms. This check must instead avoid reporting a member as serving when it is not.
  */
 final class ServingCheck {
 
-  /** A follower that keeps up has written an entry within this time after its commit. */
+  /**
+   * A healthy follower writes an entry within this time after the entry is committed.
+   */
   private static final long IN_STEP_NANOS = 2 * Lookback.SECOND;
 
-  /** Within this time some entry is written, if only the probe's own. */
+  /**
+   * At least one entry is written within this time, because the probe itself writes.
+   */
   private static final long WRITTEN_NANOS = 10 * Lookback.SECOND;
 
-  /** The longest age of a proof. A sidecar polls other members rarely while all is quiet. */
+  /**
+   * The maximum age of the proof that a member is serving. A sidecar rarely polls other members while the cluster is healthy.
+   */
   private static final long PROVEN_NANOS = 60 * Lookback.SECOND;
 
   private ServingCheck() {}
 
   /**
-   * Returns the member's state, with the time of its proof.
+   * Returns whether the member is serving, and when that was last proven.
    *
-   * @param info as the cluster lists the member
-   * @param member its readings; null if it is not watched
+   * @param info the member's entry in the member list
+   * @param member the member's readings; null if it is not watched
    */
   static Service of(MemberInfo info, @Nullable MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -89,7 +89,7 @@ final class ServingCheck {
     if (raft != null) {
       return not(ServingState.BEHIND);
     }
-    // Perhaps only the probe does not reach it.
+    // The member may be healthy and unreachable only from the probe.
     if (member.everAnswered() ? LaggingMembers.writes(member, cluster) : inStep != null) {
       return byLeader(info.id(), inStep, cluster, error.text());
     }
@@ -118,14 +118,16 @@ final class ServingCheck {
     if (age > PROVEN_NANOS) {
       return unknown("no recent write shows that its disk works");
     }
-    // Its metrics would show a slow disk, so they are part of the proof.
+    // The member's metrics would show a slow disk, so they are part of the proof.
     if (!member.metrics().isEmpty() && member.metrics().getLast().ok()) {
       age = Math.max(age, now - member.metrics().getLast().startNanos());
     }
     return serving(now - age, cluster);
   }
 
-  /** Returns how long ago a write began that the member has applied; the maximum if none did. */
+  /**
+   * Returns the nanoseconds since the start of the latest write that the member applied, or {@code Long.MAX_VALUE} if there is none.
+   */
   private static long sinceWrite(MemberWindow member, long now) {
     long age = Long.MAX_VALUE;
     List<ReadResult<Long>> puts = member.canary().puts();
@@ -136,7 +138,9 @@ final class ServingCheck {
     return before == null ? age : Math.min(age, now - before.startNanos());
   }
 
-  /** Returns the state of a member by the leader's view of its log. */
+  /**
+   * Returns a member's state based on the leader's view of the member's log.
+   */
   private static Service byLeader(
       String id, @Nullable Boolean inStep, ClusterWindow cluster, String otherwise) {
     ReadResult<RaftReading> before =
@@ -148,7 +152,9 @@ final class ServingCheck {
         : serving(before.startNanos(), cluster);
   }
 
-  /** Returns the latest reading with a smaller index than the last one has; null if none has. */
+  /**
+   * Returns the latest reading whose index is lower than that of the last reading, or null if there is none.
+   */
   private static @Nullable ReadResult<RaftReading> beforeGrowth(
       List<ReadResult<RaftReading>> readings, ToLongFunction<RaftReading> index) {
     RaftReading last = Lookback.last(readings);
@@ -162,8 +168,7 @@ final class ServingCheck {
   }
 
   /**
-   * Whether a member writes the entries that the leader commits, by the leader's latest answers;
-   * null if the leader does not show it, or if nothing was written lately.
+   * Returns whether a member keeps up with the entries that the leader commits, according to the leader's latest responses. Returns null if the leader does not report this, or if nothing was written recently.
    */
   private static @Nullable Boolean inStep(String id, ClusterWindow cluster) {
     MemberWindow leader = cluster.leader().orElse(null);

@@ -15,38 +15,36 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 
 /**
- * Whether a judgement without findings is settled: each rule has had as many answers as it needs to
- * suspect something, and none of them is of the kind that a rule counts. More answers of the same
- * kind would give the same verdict.
+ * Decides whether a verdict without findings is final. It is final when every rule has had enough responses to detect a problem, and no response shows a symptom. More responses like these would give the same verdict.
  *
- * <p>The judgement is never settled while a member fails, refuses or does not serve a source, or
- * while the cluster lists a member that is not watched or was never started.
+ * <p>The verdict is never final while any type of request to a member fails, is denied or is not supported. It is also not final while the cluster lists a member that is not watched or was never started.
  */
 public final class SettledVerdict {
 
-  /** By then links between followers are judged, and growth that fills a database soon. */
+  /**
+   * The time needed to evaluate the links between followers and to detect growth that will soon fill a database.
+   */
   private static final long TRENDS_NANOS = Thresholds.TREND_NANOS + Thresholds.FRESH_NANOS;
 
-  /** etcd records the round trips between members about this often (rafthttp/probing_status.go). */
+  /**
+   * The approximate interval at which etcd records round-trip times between members (rafthttp/probing_status.go).
+   */
   private static final long ROUND_TRIPS_NANOS = 25 * Lookback.SECOND;
 
   private SettledVerdict() {}
 
   /**
-   * How much of a watch of this length has to pass whatever the answers are, nanoseconds. Slow
-   * links between followers and a database that grows show only over minutes, so a longer watch is
-   * for them.
+   * Returns the minimum time, in nanoseconds, that a watch of the given length must run regardless of the responses. A long watch does not stop early, because slow links between followers and database growth take minutes to detect.
    */
   public static long neededNanos(long lengthNanos) {
     return lengthNanos < ROUND_TRIPS_NANOS ? 0 : Math.min(lengthNanos, TRENDS_NANOS);
   }
 
   /**
-   * Whether the judgement of this window is settled.
+   * Returns whether the verdict for this window is final.
    *
-   * @param written whether members are asked to write, so that their answers to that are needed
-   * @param intervalNanos between two questions to a source; a source whose last answer is older
-   *     than one and a half of them does not answer
+   * @param written whether the probe sends test writes, in which case their responses are required too
+   * @param intervalNanos the polling interval; a source counts as unresponsive if its last response is older than 1.5 intervals
    */
   public static boolean is(Facts facts, boolean written, long intervalNanos) {
     ClusterWindow cluster = facts.window();
@@ -71,7 +69,7 @@ public final class SettledVerdict {
         && enough(member.metrics(), Thresholds.ENOUGH_SAMPLES)
         && enough(member.canary().linearizable(), Thresholds.ENOUGH_SAMPLES)
         && (!written || enough(member.canary().puts(), Thresholds.ENOUGH_SAMPLES))
-        // The others show the same more often.
+        // One response is enough here, because the other sources show the same data more often.
         && enough(member.status(), 1)
         && enough(member.canary().serializable(), 1);
   }
@@ -80,7 +78,9 @@ public final class SettledVerdict {
     return results.size() >= least && results.stream().allMatch(ReadResult::ok);
   }
 
-  /** Whether the latest answers of the sources that are always asked came after this time. */
+  /**
+   * Returns whether every regularly polled source has responded since the given time.
+   */
   private static boolean answersNow(MemberWindow member, boolean written, long since) {
     return member.raft().getLast().endNanos() - since >= 0
         && member.metrics().getLast().endNanos() - since >= 0
@@ -88,7 +88,9 @@ public final class SettledVerdict {
         && (!written || member.canary().puts().getLast().endNanos() - since >= 0);
   }
 
-  /** Returns whether no response was so late that a rule would count it. */
+  /**
+   * Returns whether all responses were fast enough that no rule would count them as late.
+   */
   private static boolean inTime(MemberWindow member, Facts facts) {
     long slow =
         facts.window().timing(member).heartbeatNanos() / 2
@@ -131,7 +133,9 @@ public final class SettledVerdict {
             .isEmpty();
   }
 
-  /** Whether its disk has often stalled beyond 2H since its process started. */
+  /**
+   * Returns whether the member's fsyncs have often taken longer than two heartbeat intervals since its process started.
+   */
   private static boolean stallsOften(MemberWindow member, ClusterWindow cluster) {
     MetricsReading reading = Lookback.last(member.metrics());
     Buckets syncs = reading == null ? null : reading.histogram(EtcdMetric.WAL_FSYNC);

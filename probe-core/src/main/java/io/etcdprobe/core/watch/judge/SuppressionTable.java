@@ -41,7 +41,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists which problems explain which, so that a fault and its effects are a single finding. */
+/**
+ * Lists which problems explain other problems, so that a fault and its effects become a single finding.
+ */
 public final class SuppressionTable {
 
   private static final Set<Cause> DISK = Set.of(DISK_SLOW, DISK_STALL);
@@ -49,13 +51,19 @@ public final class SuppressionTable {
   /** Faults that block the traffic on a network path. */
   private static final Set<Cause> BLOCKED = Set.of(NETWORK_PARTITION, NETWORK_MTU);
 
-  /** What a member shows when anything holds up its Raft loop. */
+  /**
+   * The symptoms of a member whose Raft loop is blocked for any reason.
+   */
   private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
 
-  /** What a few slow requests look like. */
+  /**
+   * The causes that are reported when a few requests are slow.
+   */
   private static final Set<Cause> SOME_SLOW = Set.of(NETWORK_LOSS, SLOW_REQUESTS);
 
-  /** What slow requests look like, whether a few or all. */
+  /**
+   * The causes that are reported when a few or all requests are slow.
+   */
   private static final Set<Cause> ANY_SLOW = with(SOME_SLOW, NETWORK_SLOW);
 
   /** Problems of the leader that slow down the requests through every member. */
@@ -64,10 +72,12 @@ public final class SuppressionTable {
           .filter(Cause::feltThroughAll)
           .collect(Collectors.toUnmodifiableSet());
 
-  /** The rows. Their order only decides which of them {@code --why} names. */
+  /**
+   * All rows. Their order only decides which row {@code --why} reports.
+   */
   public static final List<Suppression> ROWS =
       List.of(
-          // Direct evidence beats inference.
+          // A direct measurement takes priority over an inferred cause.
           row(Set.of(DISK_STALL), Set.of(CPU_STARVED))
               .when(BLOCKED_ON_DISK, EFFECT_IS_INFERRED)
               .escalating()
@@ -132,7 +142,7 @@ public final class SuppressionTable {
               .lingering()
               .because("lost packets are the reason for the slow requests"),
 
-          // Planned work. It is usually only a notice, but it has many effects.
+          // Planned maintenance usually has only INFO severity, but it has many effects.
           row(Set.of(NOT_SERVING), Set.of(FOLLOWER_LAGGING, OVERLOAD))
               .lingering()
               .because("a starting member has to catch up"),

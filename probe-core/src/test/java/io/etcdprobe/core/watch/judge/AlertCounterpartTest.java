@@ -19,12 +19,16 @@ import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Everything that etcd's own alerts (contrib/mixin) fire at is found here too, and long before. */
+/**
+ * Checks that the rules detect every condition that triggers one of etcd's own alerts (contrib/mixin), and much earlier.
+ */
 class AlertCounterpartTest {
 
   private static final double[] TRIP_BOUNDS = {0.1, 0.2, 0.4, Double.POSITIVE_INFINITY};
 
-  /** etcd's alerts, each with a cluster at which the alert would fire after its waiting time. */
+  /**
+   * etcd's alerts, each with a cluster that would trigger the alert after its pending period.
+   */
   enum Alert {
     MEMBERS_DOWN(
         Cause.MEMBER_DOWN,
@@ -134,7 +138,7 @@ class AlertCounterpartTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldFindWhatEtcdsAlertFiresAt(Alert alert) {
+  void detectsConditionOfEachEtcdAlert(Alert alert) {
     assertThat(Samples.judge(alert.cluster.get()))
         .anySatisfy(suspicion -> {
           assertThat(suspicion.cause()).isEqualTo(alert.cause);
@@ -157,7 +161,9 @@ class AlertCounterpartTest {
     return member;
   }
 
-  /** 4 MB a second: 1.2 GB in five minutes, of a quota of 2 GB. */
+  /**
+   * Returns a member whose database grows by 4 MB/s. That is 1.2 GB in five minutes, with a quota of 2 GB.
+   */
   private static Samples growing() {
     Samples member = follower("m3");
     for (int second = 0; second < 300; second++) {
@@ -167,7 +173,9 @@ class AlertCounterpartTest {
     return member;
   }
 
-  /** Ten seconds of reads that take as long as the links to the other members. */
+  /**
+   * Adds 10s of reads that are as slow as the links to the other members.
+   */
   private static Samples far(Samples member) {
     for (int second = 0; second < 10; second++) {
       member.fsync(0.001).second(2_000_000, 162_000_000, 160_000_000, 1_000_000);

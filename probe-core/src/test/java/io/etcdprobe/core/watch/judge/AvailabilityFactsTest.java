@@ -56,7 +56,9 @@ class AvailabilityFactsTest {
     return ReadResult.answered(0, 0, listed);
   }
 
-  /** Each member's state, and which one leads. */
+  /**
+   * Describes each member's state and marks the leader.
+   */
   private static String states(ClusterAvailability cluster) {
     return cluster.members().stream()
         .map(member ->
@@ -64,7 +66,9 @@ class AvailabilityFactsTest {
         .collect(Collectors.joining("; "));
   }
 
-  /** A leader that commits an entry a second, and whose followers have written up to these. */
+  /**
+   * Returns a leader that commits one entry per second. m2 keeps up, and m3 lags by {@code behind} entries, or is stuck if that is negative.
+   */
   private static Samples leading(int seconds, long behind) {
     Samples leader = leader();
     for (int i = 0; i < seconds; i++) {
@@ -78,7 +82,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldSeeMembersThatServe() {
+  void reportsHealthyMembersAsServing() {
     ClusterAvailability cluster =
         facts(THREE, leading(6, 0), follower("m2").healthy(6), follower("m3").healthy(6));
 
@@ -93,7 +97,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldSeeThatAMemberIsGoneOrBehindBeforeItsRequestsFail() {
+  void detectsDownOrLaggingMemberBeforeItsRequestsFail() {
     Samples last = follower("m3").healthy(6);
 
     assertThat(states(facts(THREE, leading(6, -1), follower("m2").healthy(6), last)))
@@ -111,7 +115,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldBelieveTheLeaderAboutAMemberThatTheProbeDoesNotReach() {
+  void usesLeadersViewOfUnreachableMember() {
     Samples unreached = follower("m3").silent(ReadError.Kind.NO_CONNECTION, 6);
 
     assertThat(states(facts(THREE, leading(6, 0), follower("m2").healthy(6), unreached)))
@@ -124,7 +128,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldNotCountMembersThatAreNotReady() {
+  void doesNotReportUnreadyMembersAsServing() {
     MemberInfo added = new MemberInfo("m4", "", List.of(), List.of("http://m4:2380"), false);
     List<MemberInfo> four = new ArrayList<>(THREE);
     four.add(added);
@@ -143,7 +147,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldTakeAMissingPermissionForAnAnswerAndAHangingReadForNone() {
+  void countsDeniedReadAsServingAndHangingReadAsBehind() {
     assertThat(
             states(
                 facts(
@@ -158,7 +162,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldNotKnowWhatNothingShowsYet() {
+  void reportsUnknownStateWithoutReadings() {
     ClusterWindow nothing = Samples.cluster(leader().unwatched(1), follower("m2").unwatched(1));
 
     ClusterAvailability cluster =
@@ -174,7 +178,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldNameWhatImpairsAMemberAndKeepTheAlarms() {
+  void reportsImpairmentsAndAlarms() {
     Samples slow = follower("m2").healthy(6).second(2 * MS, MS, MS, MS);
     ClusterWindow window =
         Samples.cluster(List.of(new Alarm("m2", "NOSPACE")), List.of(), leader().healthy(7), slow);
@@ -195,7 +199,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void shouldReadAlarmsFromTheStatusOfMembersThatAnswer() {
+  void readsAlarmsOnlyFromMembersThatRespond() {
     String alarm = "memberID:10276657743932975437 alarm:NOSPACE ";
     Samples gone = follower("m3").error(alarm).healthy(3).silent(ReadError.Kind.REFUSED, 3);
 
@@ -233,7 +237,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void datesTheProofByItsOldestReading() {
+  void usesOldestRequiredReadingAsTimeOfLastProof() {
     Samples rarelyPolled = follower("m2").healthy(15).askedEvery(8);
 
     MemberAvailability member = facts(THREE, leader().healthy(15), rarelyPolled).members().get(1);
@@ -244,7 +248,7 @@ class AvailabilityFactsTest {
   }
 
   @Test
-  void findsMembersThatAreTooSlowWithoutWaitingForAFinding() {
+  void detectsSlowMembersWithoutWaitingForAFinding() {
     assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.3).healthy(1))).isNull();
     assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.7).healthy(1)))
         .startsWith("fsync took ");

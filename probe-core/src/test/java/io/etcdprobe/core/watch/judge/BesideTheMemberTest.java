@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be judged only from the member's own machine. */
+/**
+ * Tests the problems that can be detected only on the member's own machine.
+ */
 class BesideTheMemberTest {
 
   private static final long GB = 1_000_000_000L;
@@ -44,7 +46,7 @@ class BesideTheMemberTest {
     "100, 50, 900000, true, CRITICAL",
     "0.2, 0.129, 900000, false, NONE"
   })
-  void shouldGradeAVolumeByWhatEtcdNeedsOfIt(
+  void ratesVolumeByFreeSpaceInodesAndReadOnlyState(
       double sizeGb, double freeGb, long inodes, boolean readOnly, String severity) {
     Samples member = leader().machine(volume(sizeGb, freeGb, inodes, readOnly)).healthy(20);
 
@@ -81,13 +83,13 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldForeseeAVolumeThatFills() {
+  void predictsWhenVolumeWillBeFull() {
     Samples member = leader();
     for (int second = 0; second < 240; second++) {
       member.machine(volume(100, 50 - second * 0.01, 900_000, false)).healthy(1);
     }
 
-    // 47.6 GB at 10 MB/s.
+    // The remaining 47.6 GB fill at 10 MB/s.
     assertThat(judge(member))
         .singleElement()
         .satisfies(one -> assertThat(one.text()).contains("full in 1h19m"))
@@ -95,7 +97,7 @@ class BesideTheMemberTest {
   }
 
   @Test
-  void shouldNotForeseeAnythingFromTheOrdinaryComingAndGoing() {
+  void ignoresNormalFluctuationOfFreeSpace() {
     Samples member = leader();
     for (int second = 0; second < 240; second++) {
       double wave = 0.2 * Math.sin(second / 20.0);
@@ -105,10 +107,12 @@ class BesideTheMemberTest {
     assertThat(judge(member)).isEmpty();
   }
 
-  /** A saved snapshot or a defragmentation takes its space once. */
+  /**
+   * Saving a snapshot or defragmenting uses disk space only once.
+   */
   @ParameterizedTest
   @ValueSource(ints = {30, 60, 100, 110, 119, 125, 145, 150, 170, 178, 185, 200, 239})
-  void shouldNotTakeWhatComesAtOnceForAPace(int when) {
+  void doesNotTreatOneOffGrowthAsATrend(int when) {
     Samples member = leader();
     for (int second = 0; second < 240; second++) {
       double free = second < when ? 10 : Math.max(9.7, 10 - (second - when) * 0.03);
@@ -118,9 +122,11 @@ class BesideTheMemberTest {
     assertThat(judge(member)).isEmpty();
   }
 
-  /** No network is between the probe and this member, so a silent peer explains nothing. */
+  /**
+   * The probe reaches the local member without a network, so an unresponsive peer cannot explain the pause.
+   */
   @Test
-  void shouldFindAPauseOfTheLocalMemberWhileAnotherOneIsSilent() {
+  void detectsPauseOfLocalMemberWhileAnotherIsUnresponsive() {
     Samples local = leader().machine(lacking(0, 0, 0, 0)).healthy(20).fsync(0.001);
     local.second(1200 * MS, 1200 * MS, 1200 * MS, 1200 * MS).healthy(1);
     Samples silent = follower("m3").healthy(12).silent(ReadError.Kind.TIMEOUT, 10);
@@ -130,9 +136,11 @@ class BesideTheMemberTest {
         .contains(tuple("m1", Cause.CPU_STARVED));
   }
 
-  /** This machine has lost its route, and its member the others with it. */
+  /**
+   * The probe's machine has lost its route, so the local member has also lost its peers.
+   */
   @Test
-  void shouldCallNoMemberDownBecauseThisMachineHasNoNetwork() {
+  void reportsNoMemberDownWhenLocalMachineHasNoNetwork() {
     Samples local = follower("m1").machine(lacking(0, 0, 0, 0)).healthy(15);
 
     assertThat(
@@ -144,10 +152,12 @@ class BesideTheMemberTest {
         .containsExactly(Cause.NO_LEADER);
   }
 
-  /** A scarce processor on the machine does not explain half a second of the disk's time. */
+  /**
+   * A CPU shortage on the machine does not explain half a second spent waiting for the disk.
+   */
   @ParameterizedTest
   @CsvSource({"0.0, 0.7", "0.15, 0.2"})
-  void shouldStillBlameTheDiskWhereProcessorsAreScarce(double steal, double cpu) {
+  void reportsSlowDiskDespiteCpuShortage(double steal, double cpu) {
     Samples member = follower("m2");
     for (int second = 0; second < 30; second++) {
       member.machine(lacking(second, steal, cpu, 0));
@@ -171,7 +181,7 @@ class BesideTheMemberTest {
     "0.0, 0.7, 0.1, INFO",
     "0.0, 0.2, 0.3, WARNING"
   })
-  void shouldSayWhatItsMachineLacks(double steal, double cpu, double memory, String severity) {
+  void reportsCpuAndMemoryShortageOfTheMachine(double steal, double cpu, double memory, String severity) {
     Samples member = leader();
     for (int second = 0; second < 20; second++) {
       member.machine(lacking(second, steal, cpu, memory)).healthy(1);
